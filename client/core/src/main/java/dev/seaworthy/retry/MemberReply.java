@@ -35,7 +35,11 @@ public sealed interface MemberReply
     record Expired() implements MemberReply {}
 
     /** This attempt was not executed, and any member would refuse it in the same way. */
-    record Refused(String reason) implements MemberReply {}
+    record Refused(RefusalCause cause, String reason) implements MemberReply {
+        public Refused(String reason) {
+            this(RefusalCause.OTHER, reason);
+        }
+    }
 
     /** Another attempt would fail in the same way, but this one may have been executed. */
     record Aborted(String reason) implements MemberReply {}

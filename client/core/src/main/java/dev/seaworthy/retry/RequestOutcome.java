@@ -21,7 +21,11 @@ public sealed interface RequestOutcome {
     record EventsMissed(String reason) implements Failure {}
 
     /** It was not executed, and would be refused again. */
-    record Refused(String reason) implements Failure {}
+    record Refused(RefusalCause cause, String reason) implements Failure {
+        public Refused(String reason) {
+            this(RefusalCause.OTHER, reason);
+        }
+    }
 
     /** The client has given up. It was not executed and never will be. */
     record Unavailable(String reason) implements Failure {}

@@ -144,9 +144,9 @@ final class RetryScheduler {
             }
             case MemberReply.Refused refused -> {
                 request.notExecuted.set(attempt.attempt());
-                onRefused(request, attempt, refused.reason());
+                onRefused(request, attempt, refused.cause(), refused.reason());
             }
-            case MemberReply.Aborted aborted -> onRefused(request, attempt, aborted.reason());
+            case MemberReply.Aborted aborted -> onRefused(request, attempt, RefusalCause.OTHER, aborted.reason());
             default -> request.operation.onAnswer(request, attempt, reply);
         }
     }
@@ -171,9 +171,9 @@ final class RetryScheduler {
         retry(request, attempt, reason);
     }
 
-    private void onRefused(PendingRequest request, Send attempt, String reason) {
+    private void onRefused(PendingRequest request, Send attempt, RefusalCause cause, String reason) {
         if (request.operation.endsOnRefusal()) {
-            giveUp(request, RequestOutcome.Refused::new, reason);
+            giveUp(request, it -> new RequestOutcome.Refused(cause, it), reason);
         } else {
             retry(request, attempt, reason);
         }

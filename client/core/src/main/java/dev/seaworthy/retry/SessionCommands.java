@@ -107,8 +107,7 @@ final class SessionCommands {
         public void onEnd(PendingRequest request, RequestOutcome outcome) {
             opening = null;
             if (outcome instanceof RequestOutcome.Refused refused) {
-                List.copyOf(waiting.values())
-                        .forEach(it -> scheduler.giveUp(it, RequestOutcome.Refused::new, refused.reason()));
+                List.copyOf(waiting.values()).forEach(it -> scheduler.giveUp(it, _ -> refused, refused.reason()));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.client;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
@@ -69,7 +70,8 @@ record ClientRequests(
         if (bytes > REQUEST_BYTES_CEILING) {
             String reason = "a request has at most " + REQUEST_BYTES_CEILING
                     + " bytes with the highest maxRequestBytes, not " + bytes;
-            return CompletableFuture.failedFuture(toException.apply(new RequestOutcome.Refused(reason)));
+            return CompletableFuture.failedFuture(
+                    toException.apply(new RequestOutcome.Refused(RefusalCause.TOO_LARGE, reason)));
         }
         return submit(bytes, timeout, request, done -> ((RequestOutcome.Done) done).result());
     }

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import io.grpc.Status;
@@ -50,7 +51,9 @@ record GroupProtocol(long groupId) implements MemberProtocol {
 
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
         return FINAL.contains(status.getCode())
-                ? new MemberReply.Refused(address + ": " + status.getDescription())
+                ? new MemberReply.Refused(
+                        status.getCode() == Status.Code.NOT_FOUND ? RefusalCause.NO_SUCH_GROUP : RefusalCause.OTHER,
+                        address + ": " + status.getDescription())
                 : StatusTable.replyTo(call, address, status, notExecuted);
     }
 

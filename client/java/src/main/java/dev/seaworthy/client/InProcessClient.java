@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
@@ -45,6 +46,11 @@ public final class InProcessClient {
     /** The exception with which a handle fails its future. */
     public static StateMachineException exceptionOf(RequestOutcome.Failure failure) {
         return new StateMachineException(failure);
+    }
+
+    /** Why a request was refused. */
+    public static RefusalCause causeOf(StateMachineException failure) {
+        return failure.refusal;
     }
 
     /** The calls of the state machine. */

@@ -6,6 +6,7 @@ import dev.seaworthy.client.MemberProtocol.SessionRpc;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RefusalCause;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -143,10 +144,9 @@ public final class MemberChannel {
                 return rpc.decode().apply(this, response);
             }
             Status status = Status.fromThrowable(failure);
-            if (isRequestTooLarge(status, rpc.request())) {
-                return new Response(
-                        new MemberReply.Refused(address + ": the request is larger than this server's maxRequestBytes"),
-                        0);
+            String excess = excessOf(status, rpc.request());
+            if (excess != null) {
+                return new Response(new MemberReply.Refused(RefusalCause.TOO_LARGE, address + ": " + excess), 0);
             }
             boolean notExecuted = failure instanceof StatusRuntimeException known && certainty.isNotExecuted(known);
             GroupTrailers.identify(this, failure);
@@ -156,12 +156,19 @@ public final class MemberChannel {
         });
     }
 
-    /** Whether the port has refused to read it. gRPC has the same words for a response, so the size must match. */
-    private static boolean isRequestTooLarge(Status status, Object request) {
-        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && request instanceof Message message
-                && String.valueOf(status.getDescription())
-                        .matches(".*exceeds maximum size \\d+: " + message.getSerializedSize());
+    /** The words for a refusal of the request's size; null for any other failure. */
+    private static String excessOf(Status status, Object request) {
+        int bytes = request instanceof Message message ? message.getSerializedSize() : 0;
+        String description = String.valueOf(status.getDescription());
+        return switch (status.getCode()) {
+            case INVALID_ARGUMENT -> bytes > StateMachineClient.REQUEST_BYTES_MAX ? description : null;
+            // The port has refused to read it. gRPC has the same words for a response, so the size must match.
+            case RESOURCE_EXHAUSTED ->
+                description.matches(".*exceeds maximum size \\d+: " + bytes)
+                        ? "the request is larger than this server's maxRequestBytes"
+                        : null;
+            default -> null;
+        };
     }
 
     /** Makes a call whose outcome does not matter, with a short timeout. The future never fails. */

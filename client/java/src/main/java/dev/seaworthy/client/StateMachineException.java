@@ -1,5 +1,6 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.RequestOutcome;
 
 /**
@@ -21,11 +22,13 @@ public final class StateMachineException extends Exception {
 
     private final Kind kind;
     private final boolean missedEvents;
+    final RefusalCause refusal;
 
     StateMachineException(RequestOutcome.Failure failure) {
         super(SeaworthyException.messageOf(failure, "command"));
         kind = Kind.valueOf(SeaworthyException.kindOf(failure).name());
         missedEvents = failure instanceof RequestOutcome.EventsMissed;
+        refusal = failure instanceof RequestOutcome.Refused refused ? refused.cause() : RefusalCause.OTHER;
     }
 
     /** What is known about the request. */

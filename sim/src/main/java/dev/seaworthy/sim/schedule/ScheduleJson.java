@@ -2,14 +2,19 @@ package dev.seaworthy.sim.schedule;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Reads and writes schedules as JSON, one move per line. Reading is strict: every field is required, and no other. */
 public final class ScheduleJson {
@@ -32,17 +37,25 @@ public final class ScheduleJson {
     /** The schedule as text that ends with a newline. */
     public static String write(ClusterSchedule schedule) {
         ClusterShape shape = schedule.shape();
-        return "{\n  \"schedule\": " + FORMAT
-                + ",\n  \"nodes\": " + shape.nodes()
-                + ",\n  \"voters\": " + shape.voters()
-                + ",\n  \"leases\": " + shape.leases()
-                + ",\n  \"entriesPerMessage\": " + shape.entriesPerMessage()
-                + ",\n  \"expect\": " + quoted(schedule.expect())
-                + ",\n  \"moves\": ["
-                + schedule.moves().stream()
-                        .map(move -> "\n    " + quoted(move.toString()))
-                        .collect(Collectors.joining(","))
-                + "\n  ]\n}\n";
+        ObjectNode root = MAPPER.createObjectNode()
+                .put("schedule", FORMAT)
+                .put("nodes", shape.nodes())
+                .put("voters", shape.voters())
+                .put("leases", shape.leases())
+                .put("entriesPerMessage", shape.entriesPerMessage())
+                .put("expect", schedule.expect());
+        ArrayNode moves = root.putArray("moves");
+        schedule.moves().forEach(move -> moves.add(move.toString()));
+        DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+        DefaultPrettyPrinter printer = new DefaultPrettyPrinter(
+                        Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER))
+                .withObjectIndenter(lines)
+                .withArrayIndenter(lines);
+        try {
+            return MAPPER.writer(printer).writeValueAsString(root) + "\n";
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -94,9 +107,5 @@ public final class ScheduleJson {
                     name + ": expected " + expected + ", found " + (value.isMissingNode() ? "nothing" : value));
         }
         return value;
-    }
-
-    private static String quoted(String text) {
-        return MAPPER.getNodeFactory().textNode(text).toString();
     }
 }

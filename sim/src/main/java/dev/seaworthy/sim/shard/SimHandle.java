@@ -4,6 +4,7 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.evaluation.AuthenticatedRequest;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
@@ -108,7 +109,7 @@ record SimHandle(
             group = cluster.groups.get(groupId);
             if (groupId > ShardScenarios.groupsOf(cluster.world.scenario())) {
                 // Every host refuses a group that the catalog lacks.
-                fail(new RequestOutcome.Refused("group " + groupId + " does not exist"));
+                fail(new RequestOutcome.Refused(RefusalCause.NO_SUCH_GROUP, "group " + groupId + " does not exist"));
                 return;
             } else if (group == null || cluster.upgrades() && version > group.history.view.version()) {
                 // The oracles take every call that reaches a host for one that it could serve.

@@ -1,7 +1,9 @@
 package dev.seaworthy.service.application;
 
 import com.fasterxml.jackson.core.JsonParser;
+import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.service.protocol.JsonText;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +27,6 @@ public record JsonAnswer(Kind kind, String error, String content) {
     /** The words of a replica that lacks a built-in method, or the options of a request. */
     private static final Pattern TOO_OLD =
             Pattern.compile("\"the request (has the unknown (query|command) \\$|must be an array of a method).*");
-
-    /** The words with which a member, a client and a host refuse a request for its size. */
-    private static final Pattern TOO_LARGE = Pattern.compile("too large|larger than|a request has at most");
 
     /** Only {@link #OK} has had an effect, and {@link #UNKNOWN} may have. */
     public enum Kind {
@@ -66,7 +65,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
 
         /** An answer of this kind. */
         public JsonAnswer because(String message) {
-            return new JsonAnswer(this, error, JsonCaller.quote(message));
+            return new JsonAnswer(this, error, JsonText.of(json -> json.writeString(message)));
         }
     }
 
@@ -81,8 +80,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
         if (List.of("-refused", "-invalid", "-version").contains(status)
                 && TOO_OLD.matcher(content).matches()) {
             return Kind.UNSUPPORTED.because(
-                    "this needs release 0.6.0 on all replicas, and for a command a cluster that has"
-                            + " switched to outcomes; see docs/operators/upgrade.md");
+                    "a replica runs an earlier release, which lacks this call: upgrade all replicas");
         }
         Kind kind = kindOf(method, status);
         return new JsonAnswer(kind, kind == Kind.REJECTED ? status : kind.error, content);
@@ -120,11 +118,11 @@ public record JsonAnswer(Kind kind, String error, String content) {
                 case UNKNOWN -> Kind.UNKNOWN;
                 case UNAVAILABLE -> Kind.UNAVAILABLE;
                 case REFUSED ->
-                    TOO_LARGE.matcher(message).find()
-                            ? Kind.TOO_LARGE
-                            : message.matches("(?s).*group \\d+ (does not exist|(was|has been) deleted).*")
-                                    ? Kind.NOT_FOUND
-                                    : Kind.REFUSED;
+                    switch (InProcessClient.causeOf(ofHandle)) {
+                        case TOO_LARGE -> Kind.TOO_LARGE;
+                        case NO_SUCH_GROUP -> Kind.NOT_FOUND;
+                        case OTHER -> Kind.REFUSED;
+                    };
             };
             return kind.because(message);
         }
@@ -150,7 +148,7 @@ public record JsonAnswer(Kind kind, String error, String content) {
 
     /** The text of a scalar field of the content, or for null of the content itself. */
     public String field(String name) {
-        try (JsonParser json = JsonCaller.JSON.createParser(content)) {
+        try (JsonParser json = JsonText.FACTORY.createParser(content)) {
             while (json.nextToken() != null) {
                 if (json.currentToken().isScalarValue() && Objects.equals(name, json.currentName())) {
                     return json.getText();
@@ -171,7 +169,15 @@ public record JsonAnswer(Kind kind, String error, String content) {
         }
         boolean isText = content.startsWith("\"");
         boolean hasDetail = !isText || kind == Kind.REJECTED && !error.equals("RejectedException");
-        return "{\"error\":" + JsonCaller.quote(error) + ",\"message\":" + (isText ? content : JsonCaller.quote(error))
-                + (hasDetail ? ",\"detail\":" + content : "") + "}";
+        return JsonText.of(json -> {
+            json.writeStartObject();
+            json.writeStringField("error", error);
+            json.writeStringField("message", isText ? message() : error);
+            if (hasDetail) {
+                json.writeFieldName("detail");
+                json.writeRawValue(content);
+            }
+            json.writeEndObject();
+        });
     }
 }

@@ -1,20 +1,17 @@
 package dev.seaworthy.service.application;
 
-import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.engine.evaluation.Principal;
+import dev.seaworthy.service.protocol.JsonText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /**
  * Calls the methods of a typed service by their names, with JSON. Its futures never fail. Thread-safe.
@@ -25,8 +22,6 @@ import java.util.stream.Collectors;
 public record JsonCaller(StateMachineHandle handle, Principal client, Map<String, String> headers) {
     /** The request whose answer {@link #principalOf} reads. */
     public static final String WHO_CALLS = "[\"$caller\",[]]";
-
-    static final JsonFactory JSON = new JsonFactory();
 
     private static final int KEY_LENGTH_MAX = 256;
 
@@ -44,7 +39,15 @@ public record JsonCaller(StateMachineHandle handle, Principal client, Map<String
             return CompletableFuture.completedFuture(JsonAnswer.Kind.INVALID.because(objection));
         }
         byte[] resolve = new JsonCaller(handle, client, Map.of())
-                .encode("$resolve", "[" + quote(method) + "," + arguments + "]", null);
+                .encode(
+                        "$resolve",
+                        JsonText.of(json -> {
+                            json.writeStartArray();
+                            json.writeString(method);
+                            json.writeRawValue(arguments);
+                            json.writeEndArray();
+                        }),
+                        null);
         return answerOf("$resolve", handle.queryNearest(resolve)).thenCompose(resolved -> {
             if (!resolved.isOk()) {
                 // Only the arguments can make that request malformed.
@@ -67,7 +70,7 @@ public record JsonCaller(StateMachineHandle handle, Principal client, Map<String
 
     /** Null for exactly one array, which therefore cannot change the request around it. */
     private static String objectionTo(String arguments) {
-        try (JsonParser json = JSON.createParser(arguments)) {
+        try (JsonParser json = JsonText.FACTORY.createParser(arguments)) {
             return json.nextToken() == JsonToken.START_ARRAY
                             && json.skipChildren().nextToken() == null
                     ? null
@@ -90,20 +93,39 @@ public record JsonCaller(StateMachineHandle handle, Principal client, Map<String
     }
 
     private byte[] encode(String method, String arguments, String key) {
-        List<String> options = new ArrayList<>();
+        String request = JsonText.of(json -> {
+            json.writeStartArray();
+            json.writeString(method);
+            json.writeRawValue(arguments);
+            if (key != null || !headers.isEmpty() || client != null) {
+                json.writeNumber(0);
+                json.writeNumber(0);
+                writeOptions(json, key);
+            }
+            json.writeEndArray();
+        });
+        return request.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void writeOptions(JsonGenerator json, String key) throws IOException {
+        json.writeStartObject();
         if (key != null) {
-            options.add("\"key\":" + quote(key));
+            json.writeStringField("key", key);
         }
         if (!headers.isEmpty()) {
-            options.add(headers.entrySet().stream()
-                    .map(it -> quote(it.getKey()) + ":" + quote(it.getValue()))
-                    .collect(Collectors.joining(",", "\"headers\":{", "}")));
+            json.writeObjectFieldStart("headers");
+            for (Map.Entry<String, String> header : headers.entrySet()) {
+                json.writeStringField(header.getKey(), header.getValue());
+            }
+            json.writeEndObject();
         }
         if (client != null) {
-            options.add("\"for\":{\"name\":" + quote(client.name()) + ",\"restricted\":" + client.isRestricted() + "}");
+            json.writeObjectFieldStart("for");
+            json.writeStringField("name", client.name());
+            json.writeBooleanField("restricted", client.isRestricted());
+            json.writeEndObject();
         }
-        String end = options.isEmpty() ? "]" : ",0,0,{" + String.join(",", options) + "}]";
-        return ("[" + quote(method) + "," + arguments + end).getBytes(StandardCharsets.UTF_8);
+        json.writeEndObject();
     }
 
     private static CompletableFuture<JsonAnswer> answerOf(String method, CompletableFuture<byte[]> reply) {
@@ -115,10 +137,5 @@ public record JsonCaller(StateMachineHandle handle, Principal client, Map<String
     public static Principal principalOf(byte[] reply) {
         JsonAnswer answer = JsonAnswer.ofReply("$caller", reply);
         return new Principal(answer.field("name"), Boolean.parseBoolean(answer.field("restricted")));
-    }
-
-    /** A text as a JSON string. */
-    public static String quote(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
     }
 }

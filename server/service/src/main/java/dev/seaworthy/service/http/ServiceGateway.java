@@ -5,6 +5,7 @@ import dev.seaworthy.engine.evaluation.Principal;
 import dev.seaworthy.service.application.JsonAnswer;
 import dev.seaworthy.service.application.JsonAnswer.Kind;
 import dev.seaworthy.service.application.JsonCaller;
+import dev.seaworthy.service.protocol.JsonText;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.netty.buffer.ByteBuf;
@@ -128,7 +129,7 @@ public final class ServiceGateway {
                 .apply(connection, HttpDispatcher.metadata(request))
                 .thenApply(client -> new JsonCaller(handle, client, trace))
                 .thenCompose(caller -> target.method().equals(OPEN_API)
-                        ? caller.query("$openApi", "[" + JsonCaller.quote(target.basePath()) + "]")
+                        ? caller.query("$openApi", JsonText.array(target.basePath()))
                         : caller.call(target.method(), arguments, key))
                 .thenApply(it ->
                         isBuiltIn ? it : new JsonAnswer(it.kind(), it.error(), LargeIntegers.quote(it.content())));

@@ -1,6 +1,7 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.health.HealthCheckResult;
+import dev.seaworthy.service.protocol.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -46,23 +47,17 @@ public record OpsResponse(int status, String type, byte[] body) {
     /** Formats the versions as etcd does at {@code /version}, where clients learn what they can use. */
     static OpsResponse version(String etcd, String release) {
         String minor = etcd.replaceFirst("[^.]*$", "0");
-        return json(
-                FINE,
-                "{\"etcdserver\":\"" + etcd + "\",\"etcdcluster\":\"" + minor + "\",\"seaworthy\":\"" + release
-                        + "\"}");
+        return json(FINE, JsonText.object("etcdserver", etcd, "etcdcluster", minor, "seaworthy", release));
     }
 
     private static OpsResponse json(int status, String body) {
         return new OpsResponse(status, "application/json", body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Formats a response as etcd does at {@code /health}. The reason is empty if the member is healthy, and must not
-     * contain characters that JSON escapes.
-     */
+    /** Formats a response as etcd does at {@code /health}. The reason is empty if the member is healthy. */
     static OpsResponse health(String reason) {
         return json(
                 reason.isEmpty() ? FINE : UNAVAILABLE,
-                "{\"health\":\"" + reason.isEmpty() + "\",\"reason\":\"" + reason + "\"}");
+                JsonText.object("health", String.valueOf(reason.isEmpty()), "reason", reason));
     }
 }

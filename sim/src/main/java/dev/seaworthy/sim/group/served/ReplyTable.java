@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.server.group.GroupReply;
 
@@ -14,7 +15,8 @@ public final class ReplyTable {
             case NOT_LEADER, OVERLOADED, UNAVAILABLE, UNKNOWN ->
                 new MemberReply.Failed(failed.notExecuted(), failed.message());
             case EVENTS_UNAVAILABLE -> new StoreReply.EventsUnavailable(0, failed.message());
-            case NO_GROUP, REFUSED -> new MemberReply.Refused(failed.message());
+            case NO_GROUP -> new MemberReply.Refused(RefusalCause.NO_SUCH_GROUP, failed.message());
+            case REFUSED -> new MemberReply.Refused(failed.message());
         };
     }
 }
