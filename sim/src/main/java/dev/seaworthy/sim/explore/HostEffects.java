@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Carries out the effects of one process on a {@link HostState}, in the order of the production host. */
-final class HostEffects implements Effect.Handler {
+final class HostEffects {
     private final ClusterTemplate blueprint;
     private final RaftCore core;
     private final HostState host;
@@ -72,63 +72,64 @@ final class HostEffects implements Effect.Handler {
         host.held.removeIf(send -> send.afterIo() <= persisted);
     }
 
-    @Override
-    public void saveHardState(Effect.SaveHardState effect) {
+    private void handle(Effect next) {
+        switch (next) {
+            case Effect.SaveHardState effect -> saveHardState(effect);
+            case Effect.TruncateLog effect ->
+                write(
+                        host.written.start(),
+                        host.entries(host.written.base().index(), effect.fromIndex() - 1),
+                        effect.ioSeq());
+            case Effect.AppendLog effect -> appendLog(effect);
+            case Effect.AppendOwn effect ->
+                append(
+                        new LogEntry(
+                                effect.index(), core.term(), effect.kind(), blueprint.payload(effect.configuration())),
+                        effect.ioSeq());
+            case Effect.CompactLog effect -> compactLog(effect);
+            case Effect.InstallSnapshot effect -> installSnapshot(effect);
+            case Effect.ReceiveChunk _,
+                    Effect.DropSnapshot _,
+                    Effect.ActivateConfiguration _,
+                    Effect.EndTransfer _,
+                    Effect.Ignore _,
+                    Effect.Halt _ -> {}
+            case Effect.FinishSnapshot effect -> host.arrived = effect.snapshot();
+            case Effect.SendChunk effect ->
+                transmit(effect.bytes() == 0 ? effect.header() : effect.header().withChunk(ClusterTemplate.CHUNK));
+            case Effect.Send effect -> send(effect);
+            case Effect.SendEntries effect -> sendEntries(effect);
+            case Effect.AdvanceCommit effect -> host.led.replace(core.term(), effect.commitIndex());
+            case Effect.ReadReady effect -> readReady(effect);
+            case Effect.ReadFailed effect -> host.reads.values().removeIf(read -> read.sequence() == effect.sequence());
+            case Effect.ChangeRole effect -> changeRole(effect);
+        }
+    }
+
+    private void saveHardState(Effect.SaveHardState effect) {
         host.written = new Restored(blueprint.initial, effect.state(), host.written.start(), host.written.entries());
         io = effect.ioSeq();
     }
 
-    @Override
-    public void truncateLog(Effect.TruncateLog effect) {
-        write(host.written.start(), host.entries(host.written.base().index(), effect.fromIndex() - 1), effect.ioSeq());
-    }
-
-    @Override
-    public void appendLog(Effect.AppendLog effect) {
+    private void appendLog(Effect.AppendLog effect) {
         for (long index = effect.firstIndex(); index <= effect.lastIndex(); index++) {
             append(offered.get((int) (index - offered.get(0).index())), effect.ioSeq());
         }
     }
 
-    @Override
-    public void appendOwn(Effect.AppendOwn effect) {
-        append(
-                new LogEntry(effect.index(), core.term(), effect.kind(), blueprint.payload(effect.configuration())),
-                effect.ioSeq());
-    }
-
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
+    private void compactLog(Effect.CompactLog effect) {
         List<LogEntry> kept = host.entries(effect.base().index(), host.written.lastIndex());
         write(new LogStart(effect.snapshot(), effect.base()), kept, effect.ioSeq());
     }
 
-    @Override
-    public void installSnapshot(Effect.InstallSnapshot effect) {
+    private void installSnapshot(Effect.InstallSnapshot effect) {
         SnapshotMeta snapshot = effect.snapshot();
         write(new LogStart(snapshot, snapshot.last()), List.of(), effect.ioSeq());
         appliedIndex = snapshot.last().index();
         observer.accept(new Observation.Loaded(snapshot));
     }
 
-    @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {}
-
-    @Override
-    public void finishSnapshot(Effect.FinishSnapshot effect) {
-        host.arrived = effect.snapshot();
-    }
-
-    @Override
-    public void sendChunk(Effect.SendChunk effect) {
-        transmit(effect.bytes() == 0 ? effect.header() : effect.header().withChunk(ClusterTemplate.CHUNK));
-    }
-
-    @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {}
-
-    @Override
-    public void send(Effect.Send effect) {
+    private void send(Effect.Send effect) {
         if (effect.afterIo() == 0) {
             transmit(effect.message());
         } else if (!host.held.contains(effect)) {
@@ -137,8 +138,7 @@ final class HostEffects implements Effect.Handler {
         }
     }
 
-    @Override
-    public void sendEntries(Effect.SendEntries effect) {
+    private void sendEntries(Effect.SendEntries effect) {
         Message.AppendEntries m = effect.header();
         Entries entries = new EntryBatch(host.entries(m.prev().index(), effect.lastIndex()));
         // No disk loses synced entries here, so no receiver looks at whether it has recovered.
@@ -146,45 +146,21 @@ final class HostEffects implements Effect.Handler {
                 m.from(), m.to(), m.term(), m.prev(), m.leaderCommit(), m.readSequence(), -1, entries));
     }
 
-    @Override
-    public void advanceCommit(Effect.AdvanceCommit effect) {
-        host.led.replace(core.term(), effect.commitIndex());
-    }
-
-    @Override
-    public void readReady(Effect.ReadReady effect) {
+    private void readReady(Effect.ReadReady effect) {
         host.reads.replaceAll((slot, read) -> read.sequence() == effect.sequence()
                 ? new HostState.OpenRead(0, effect.readIndex(), read.horizon())
                 : read);
     }
 
-    @Override
-    public void readFailed(Effect.ReadFailed effect) {
-        host.reads.values().removeIf(read -> read.sequence() == effect.sequence());
-    }
-
-    @Override
-    public void changeRole(Effect.ChangeRole effect) {
+    private void changeRole(Effect.ChangeRole effect) {
         if (effect.role() == RoleName.LEADER) {
             host.led.put(effect.term(), 0L);
         }
     }
 
-    @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {}
-
-    @Override
-    public void endTransfer(Effect.EndTransfer effect) {}
-
-    @Override
-    public void ignore(Effect.Ignore effect) {}
-
-    @Override
-    public void halt(Effect.Halt effect) {}
-
     private void carryOut(Effect effect) {
         observer.accept(new Observation.Decided(effect));
-        effect.applyTo(this);
+        handle(effect);
     }
 
     private void transmit(Message message) {

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The content of a message without sender and receiver. It identifies the message, in the search and in files. */
-final class MessageContent implements Message.Handler {
+final class MessageContent {
     private String words;
 
     private MessageContent() {}
 
     static String of(Message message) {
         MessageContent rest = new MessageContent();
-        message.deliverTo(rest);
+        rest.handle(message);
         return message.getClass().getSimpleName() + " term " + message.term() + " " + rest.words;
     }
 
@@ -33,28 +33,27 @@ final class MessageContent implements Message.Handler {
                 false);
     }
 
-    @Override
-    public void onPreVote(Message.PreVote m) {
-        words = "last " + LastEntry.describe(m.last());
+    private void handle(Message next) {
+        switch (next) {
+            case Message.PreVote m -> words = "last " + LastEntry.describe(m.last());
+            case Message.PreVoteReply m -> words = m.granted() ? "granted" : "refused";
+            case Message.RequestVote m ->
+                words = "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : "");
+            case Message.RequestVoteReply m -> words = m.granted() ? "granted" : "refused";
+            case Message.AppendEntries m -> onAppendEntries(m);
+            case Message.AppendEntriesReply m -> onAppendEntriesReply(m);
+            case Message.InstallSnapshot m -> onInstallSnapshot(m);
+            case Message.InstallSnapshotReply m ->
+                words = "of " + LastEntry.describe(m.last()) + " offset " + m.offset()
+                        + (m.installed() ? " installed" : "");
+            case Message.TimeoutNow m -> words = "last " + LastEntry.describe(m.last());
+            case Message.ReadIndex m -> words = "boot " + Long.toHexString(m.boot()) + read(m.sequence());
+            case Message.ReadIndexReply m ->
+                words = "boot " + Long.toHexString(m.boot()) + read(m.sequence()) + " index " + m.readIndex();
+        }
     }
 
-    @Override
-    public void onPreVoteReply(Message.PreVoteReply m) {
-        words = m.granted() ? "granted" : "refused";
-    }
-
-    @Override
-    public void onRequestVote(Message.RequestVote m) {
-        words = "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : "");
-    }
-
-    @Override
-    public void onRequestVoteReply(Message.RequestVoteReply m) {
-        words = m.granted() ? "granted" : "refused";
-    }
-
-    @Override
-    public void onAppendEntries(Message.AppendEntries m) {
+    private void onAppendEntries(Message.AppendEntries m) {
         StringBuilder all = new StringBuilder(
                 "after " + LastEntry.describe(m.prev()) + " commit " + m.leaderCommit() + read(m.readSequence()));
         Entries entries = m.entries();
@@ -72,39 +71,17 @@ final class MessageContent implements Message.Handler {
         words = all.toString();
     }
 
-    @Override
-    public void onAppendEntriesReply(Message.AppendEntriesReply m) {
+    private void onAppendEntriesReply(Message.AppendEntriesReply m) {
         words = (m.success()
                         ? "matches to " + m.index()
                         : "refuses " + m.index() + " hint " + LastEntry.describe(m.hint()))
                 + read(m.readSequence());
     }
 
-    @Override
-    public void onInstallSnapshot(Message.InstallSnapshot m) {
+    private void onInstallSnapshot(Message.InstallSnapshot m) {
         SnapshotMeta snapshot = m.snapshot();
         words = "of " + LastEntry.describe(snapshot.last()) + " offset " + m.offset()
                 + members(snapshot.configuration()) + " since " + snapshot.configurationIndex();
-    }
-
-    @Override
-    public void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
-        words = "of " + LastEntry.describe(m.last()) + " offset " + m.offset() + (m.installed() ? " installed" : "");
-    }
-
-    @Override
-    public void onTimeoutNow(Message.TimeoutNow m) {
-        words = "last " + LastEntry.describe(m.last());
-    }
-
-    @Override
-    public void onReadIndex(Message.ReadIndex m) {
-        words = "boot " + Long.toHexString(m.boot()) + read(m.sequence());
-    }
-
-    @Override
-    public void onReadIndexReply(Message.ReadIndexReply m) {
-        words = "boot " + Long.toHexString(m.boot()) + read(m.sequence()) + " index " + m.readIndex();
     }
 
     private static String read(long sequence) {

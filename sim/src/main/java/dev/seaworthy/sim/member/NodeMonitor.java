@@ -219,7 +219,7 @@ final class NodeMonitor implements ProtocolMonitor.Owner {
     @Override
     public void onSent(Message message) {
 
-        message.deliverTo(identity);
+        identity.handle(message);
         rare = message instanceof Message.AppendEntriesReply reply
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);

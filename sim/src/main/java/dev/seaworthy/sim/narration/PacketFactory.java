@@ -15,7 +15,7 @@ import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.nio.ByteBuffer;
 
 /** Describes messages for events. For one message. */
-public final class PacketFactory implements Message.Handler {
+public final class PacketFactory {
     private Packet packet;
 
     private PacketFactory() {}
@@ -23,7 +23,7 @@ public final class PacketFactory implements Message.Handler {
     /** The content of a message. */
     public static Packet of(Message message) {
         PacketFactory packets = new PacketFactory();
-        message.deliverTo(packets);
+        packets.handle(message);
         return packets.packet;
     }
 
@@ -57,18 +57,27 @@ public final class PacketFactory implements Message.Handler {
         return new Packet(type, MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, rest);
     }
 
-    @Override
-    public void onPreVote(Message.PreVote m) {
-        request(MessageType.PRE_VOTE, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
+    private void handle(Message next) {
+        switch (next) {
+            case Message.PreVote m ->
+                request(MessageType.PRE_VOTE, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
+            case Message.PreVoteReply m ->
+                reply(MessageType.PRE_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
+            case Message.RequestVote m -> onRequestVote(m);
+            case Message.RequestVoteReply m ->
+                reply(MessageType.REQUEST_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
+            case Message.AppendEntries m -> onAppendEntries(m);
+            case Message.AppendEntriesReply m -> onAppendEntriesReply(m);
+            case Message.InstallSnapshot m -> onInstallSnapshot(m);
+            case Message.InstallSnapshotReply m -> onInstallSnapshotReply(m);
+            case Message.TimeoutNow m ->
+                request(MessageType.TIMEOUT_NOW, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
+            case Message.ReadIndex m -> request(MessageType.READ_INDEX, m, 0, m.sequence(), "read " + m.sequence());
+            case Message.ReadIndexReply m -> onReadIndexReply(m);
+        }
     }
 
-    @Override
-    public void onPreVoteReply(Message.PreVoteReply m) {
-        reply(MessageType.PRE_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
-    }
-
-    @Override
-    public void onRequestVote(Message.RequestVote m) {
+    private void onRequestVote(Message.RequestVote m) {
         request(
                 MessageType.REQUEST_VOTE,
                 m,
@@ -77,13 +86,7 @@ public final class PacketFactory implements Message.Handler {
                 "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : ""));
     }
 
-    @Override
-    public void onRequestVoteReply(Message.RequestVoteReply m) {
-        reply(MessageType.REQUEST_VOTE_REPLY, m, m.granted(), 0, m.granted() ? "granted" : "refused");
-    }
-
-    @Override
-    public void onAppendEntries(Message.AppendEntries m) {
+    private void onAppendEntries(Message.AppendEntries m) {
         int count = m.entries().count();
         long first = m.prev().index() + 1;
         String carried = count == 0
@@ -95,8 +98,7 @@ public final class PacketFactory implements Message.Handler {
         make(MessageType.APPEND_ENTRIES, m, false, count == 0 ? 0 : first, count, m.readSequence(), rest);
     }
 
-    @Override
-    public void onAppendEntriesReply(Message.AppendEntriesReply m) {
+    private void onAppendEntriesReply(Message.AppendEntriesReply m) {
         String lacks = "lacks " + m.index() + ", has " + LastEntry.describe(m.hint())
                 + (m.incarnation() == 0 ? "" : " incarnation " + m.incarnation());
         String refused = m.index() == 0 ? "refused" : lacks;
@@ -110,8 +112,7 @@ public final class PacketFactory implements Message.Handler {
                 m.success() ? "matches to " + m.index() : refused);
     }
 
-    @Override
-    public void onInstallSnapshot(Message.InstallSnapshot m) {
+    private void onInstallSnapshot(Message.InstallSnapshot m) {
         EntryId last = m.snapshot().last();
         long end = m.offset() + m.chunk().bytes();
         String bytes =
@@ -119,8 +120,7 @@ public final class PacketFactory implements Message.Handler {
         request(MessageType.INSTALL_SNAPSHOT, m, last.index(), 0, "of entry " + LastEntry.describe(last) + bytes);
     }
 
-    @Override
-    public void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
+    private void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
         String progress = m.installed() ? " installed" : " has " + m.offset() + " bytes";
         reply(
                 MessageType.INSTALL_SNAPSHOT_REPLY,
@@ -130,18 +130,7 @@ public final class PacketFactory implements Message.Handler {
                 "of entry " + LastEntry.describe(m.last()) + progress);
     }
 
-    @Override
-    public void onTimeoutNow(Message.TimeoutNow m) {
-        request(MessageType.TIMEOUT_NOW, m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
-    }
-
-    @Override
-    public void onReadIndex(Message.ReadIndex m) {
-        request(MessageType.READ_INDEX, m, 0, m.sequence(), "read " + m.sequence());
-    }
-
-    @Override
-    public void onReadIndexReply(Message.ReadIndexReply m) {
+    private void onReadIndexReply(Message.ReadIndexReply m) {
         make(
                 MessageType.READ_INDEX_REPLY,
                 m,

@@ -7,7 +7,7 @@ import dev.seaworthy.engine.core.Message;
  * Computes a message's identity: 64 bits that do not depend on its payload, and that key the network's draws about the
  * message. Not thread safe.
  */
-public final class MessageIdentity implements Message.Handler {
+public final class MessageIdentity {
     private long bits;
 
     /** The identity of the last message. */
@@ -19,58 +19,28 @@ public final class MessageIdentity implements Message.Handler {
         bits = Digest.mix(Digest.mix(term + kind) + index);
     }
 
-    @Override
-    public void onPreVote(Message.PreVote message) {
-        is(1, message.term(), message.last().index());
-    }
-
-    @Override
-    public void onPreVoteReply(Message.PreVoteReply message) {
-        is(2, message.term(), message.granted() ? 1 : 0);
-    }
-
-    @Override
-    public void onRequestVote(Message.RequestVote message) {
-        is(3, message.term(), message.last().index());
-    }
-
-    @Override
-    public void onRequestVoteReply(Message.RequestVoteReply message) {
-        is(4, message.term(), message.granted() ? 1 : 0);
-    }
-
-    @Override
-    public void onAppendEntries(Message.AppendEntries message) {
-        is(5, message.term(), message.prev().index() + ((long) message.entries().count() << 32));
-    }
-
-    @Override
-    public void onAppendEntriesReply(Message.AppendEntriesReply message) {
-        is(6, message.term(), message.success() ? message.index() : -message.index());
-    }
-
-    @Override
-    public void onInstallSnapshot(Message.InstallSnapshot message) {
-        is(7, message.term(), message.snapshot().last().index() + (message.offset() << 32));
-    }
-
-    @Override
-    public void onInstallSnapshotReply(Message.InstallSnapshotReply message) {
-        is(8, message.term(), message.last().index() + (message.offset() << 32));
-    }
-
-    @Override
-    public void onTimeoutNow(Message.TimeoutNow message) {
-        is(9, message.term(), message.last().index());
-    }
-
-    @Override
-    public void onReadIndex(Message.ReadIndex message) {
-        is(10, message.term(), message.sequence());
-    }
-
-    @Override
-    public void onReadIndexReply(Message.ReadIndexReply message) {
-        is(11, message.term(), message.sequence());
+    public void handle(Message next) {
+        switch (next) {
+            case Message.PreVote message -> is(1, message.term(), message.last().index());
+            case Message.PreVoteReply message -> is(2, message.term(), message.granted() ? 1 : 0);
+            case Message.RequestVote message ->
+                is(3, message.term(), message.last().index());
+            case Message.RequestVoteReply message -> is(4, message.term(), message.granted() ? 1 : 0);
+            case Message.AppendEntries message ->
+                is(
+                        5,
+                        message.term(),
+                        message.prev().index() + ((long) message.entries().count() << 32));
+            case Message.AppendEntriesReply message ->
+                is(6, message.term(), message.success() ? message.index() : -message.index());
+            case Message.InstallSnapshot message ->
+                is(7, message.term(), message.snapshot().last().index() + (message.offset() << 32));
+            case Message.InstallSnapshotReply message ->
+                is(8, message.term(), message.last().index() + (message.offset() << 32));
+            case Message.TimeoutNow message ->
+                is(9, message.term(), message.last().index());
+            case Message.ReadIndex message -> is(10, message.term(), message.sequence());
+            case Message.ReadIndexReply message -> is(11, message.term(), message.sequence());
+        }
     }
 }

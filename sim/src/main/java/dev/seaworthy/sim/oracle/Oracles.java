@@ -267,7 +267,7 @@ public final class Oracles {
     public void onSent(int node, Message message) {
         if (!ghost.reported()) {
             identities.onSend(node, message);
-            message.deliverTo(new MessageMonitor(ghost, this, node));
+            new MessageMonitor(ghost, this, node).handle(message);
         }
     }
 
