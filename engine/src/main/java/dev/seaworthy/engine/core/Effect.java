@@ -8,71 +8,16 @@ package dev.seaworthy.engine.core;
  * waits for the write named by its {@code afterIo}.
  */
 public sealed interface Effect {
-    /** Calls the handler's method for this kind of effect. */
-    void applyTo(Handler handler);
-
-    /** One method per kind of effect. */
-    interface Handler {
-        void saveHardState(SaveHardState effect);
-
-        void truncateLog(TruncateLog effect);
-
-        void appendLog(AppendLog effect);
-
-        void appendOwn(AppendOwn effect);
-
-        void compactLog(CompactLog effect);
-
-        void installSnapshot(InstallSnapshot effect);
-
-        void receiveChunk(ReceiveChunk effect);
-
-        void finishSnapshot(FinishSnapshot effect);
-
-        void sendChunk(SendChunk effect);
-
-        void dropSnapshot(DropSnapshot effect);
-
-        void send(Send effect);
-
-        void sendEntries(SendEntries effect);
-
-        void advanceCommit(AdvanceCommit effect);
-
-        void readReady(ReadReady effect);
-
-        void readFailed(ReadFailed effect);
-
-        void changeRole(ChangeRole effect);
-
-        void activateConfiguration(ActivateConfiguration effect);
-
-        void endTransfer(EndTransfer effect);
-
-        void ignore(Ignore effect);
-
-        void halt(Halt effect);
-    }
 
     /** Make term, vote and incarnation durable. */
-    record SaveHardState(HardState state, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.saveHardState(this);
-        }
-    }
+    record SaveHardState(HardState state, long ioSeq) implements Effect {}
 
     /**
      * Remove every entry from {@code fromIndex} (inclusive) on.
      *
      * @param leaderTerm the term of the leader that caused it
      */
-    record TruncateLog(long fromIndex, long leaderTerm, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.truncateLog(this);
-        }
-    }
+    record TruncateLog(long fromIndex, long leaderTerm, long ioSeq) implements Effect {}
 
     /**
      * Append entries {@code firstIndex} to {@code lastIndex}, both inclusive. The host received their payloads with the
@@ -80,12 +25,7 @@ public sealed interface Effect {
      *
      * @param leaderTerm the term of the leader that caused it
      */
-    record AppendLog(long firstIndex, long lastIndex, long leaderTerm, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.appendLog(this);
-        }
-    }
+    record AppendLog(long firstIndex, long lastIndex, long leaderTerm, long ioSeq) implements Effect {}
 
     /**
      * Append an entry that the leader itself created in its current term.
@@ -93,12 +33,7 @@ public sealed interface Effect {
      * @param kind {@link EntryKind#NOOP} or {@link EntryKind#CONFIGURATION}
      * @param configuration the content of the entry; null for a NOOP
      */
-    record AppendOwn(long index, EntryKind kind, Configuration configuration, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.appendOwn(this);
-        }
-    }
+    record AppendOwn(long index, EntryKind kind, Configuration configuration, long ioSeq) implements Effect {}
 
     /**
      * Record that this durable snapshot is now the newest, and remove entries up to {@code base.index()} (inclusive).
@@ -106,39 +41,19 @@ public sealed interface Effect {
      *
      * @param base the last compacted entry; never after the snapshot's last entry
      */
-    record CompactLog(SnapshotMeta snapshot, EntryId base, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.compactLog(this);
-        }
-    }
+    record CompactLog(SnapshotMeta snapshot, EntryId base, long ioSeq) implements Effect {}
 
     /**
      * Replace the entire log with a received snapshot, which is durable. The next entry follows the snapshot's last
      * one, and the state machine must be restored from the snapshot before anything else is applied.
      */
-    record InstallSnapshot(SnapshotMeta snapshot, long ioSeq) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.installSnapshot(this);
-        }
-    }
+    record InstallSnapshot(SnapshotMeta snapshot, long ioSeq) implements Effect {}
 
     /** Store the snapshot chunk that came with the event being handled. Offset 0 starts the snapshot anew. */
-    record ReceiveChunk(SnapshotMeta snapshot, long offset) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.receiveChunk(this);
-        }
-    }
+    record ReceiveChunk(SnapshotMeta snapshot, long offset) implements Effect {}
 
     /** Verify and sync a snapshot whose chunks have all arrived, then call {@link RaftCore#onSnapshotReceived}. */
-    record FinishSnapshot(SnapshotMeta snapshot) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.finishSnapshot(this);
-        }
-    }
+    record FinishSnapshot(SnapshotMeta snapshot) implements Effect {}
 
     /**
      * Send a snapshot chunk. The host reads its bytes without delaying anything else.
@@ -146,31 +61,16 @@ public sealed interface Effect {
      * @param header the message without the chunk
      * @param bytes the size of the chunk
      */
-    record SendChunk(Message.InstallSnapshot header, int bytes) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.sendChunk(this);
-        }
-    }
+    record SendChunk(Message.InstallSnapshot header, int bytes) implements Effect {}
 
     /** Delete this snapshot: the log no longer depends on it, and it is not being sent to any member. */
-    record DropSnapshot(SnapshotMeta snapshot) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.dropSnapshot(this);
-        }
-    }
+    record DropSnapshot(SnapshotMeta snapshot) implements Effect {}
 
     /**
      * Send a message once every write up to {@code afterIo} (inclusive) is durable; 0 means immediately. If the process
      * ends before that, the message is lost, as it might be on the network.
      */
-    record Send(Message message, long afterIo) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.send(this);
-        }
-    }
+    record Send(Message message, long afterIo) implements Effect {}
 
     /**
      * Send the entries {@code header.prev().index() + 1} to {@code lastIndex} (inclusive) immediately, in parallel with
@@ -178,59 +78,29 @@ public sealed interface Effect {
      *
      * @param header the message without entries
      */
-    record SendEntries(Message.AppendEntries header, long lastIndex) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.sendEntries(this);
-        }
-    }
+    record SendEntries(Message.AppendEntries header, long lastIndex) implements Effect {}
 
     /** Entries up to {@code commitIndex} (inclusive) are committed and may be applied. */
-    record AdvanceCommit(long commitIndex) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.advanceCommit(this);
-        }
-    }
+    record AdvanceCommit(long commitIndex) implements Effect {}
 
     /** The read is linearizable once the state machine has applied {@code readIndex}. */
-    record ReadReady(long sequence, long readIndex) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.readReady(this);
-        }
-    }
+    record ReadReady(long sequence, long readIndex) implements Effect {}
 
     /** The read was not confirmed and never will be. */
-    record ReadFailed(long sequence, Reason reason) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.readFailed(this);
-        }
-    }
+    record ReadFailed(long sequence, Reason reason) implements Effect {}
 
     /**
      * The role, the term or the known leader changed.
      *
      * @param leaderId the node that leads the term; {@link HardState#NOBODY} if unknown
      */
-    record ChangeRole(RoleName role, long term, long leaderId, Reason reason) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.changeRole(this);
-        }
-    }
+    record ChangeRole(RoleName role, long term, long leaderId, Reason reason) implements Effect {}
 
     /**
      * The configuration of the entry at {@code index} is now in force: it was appended, a truncation fell back to it,
      * or it came with a snapshot.
      */
-    record ActivateConfiguration(long index, Configuration configuration) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.activateConfiguration(this);
-        }
-    }
+    record ActivateConfiguration(long index, Configuration configuration) implements Effect {}
 
     /**
      * A leadership transfer has ended, successfully or not.
@@ -239,26 +109,11 @@ public sealed interface Effect {
      * @param reason {@link Reason#TRANSFERRED} if the target was asked to campaign and this node has since learned of a
      *     new term; otherwise, why the transfer ended
      */
-    record EndTransfer(Member target, Reason reason) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.endTransfer(this);
-        }
-    }
+    record EndTransfer(Member target, Reason reason) implements Effect {}
 
     /** A message was ignored. */
-    record Ignore(Message message, Reason reason) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.ignore(this);
-        }
-    }
+    record Ignore(Message message, Reason reason) implements Effect {}
 
     /** Stop this replica and keep the evidence. */
-    record Halt(HaltCode code, String evidence) implements Effect {
-        @Override
-        public void applyTo(Handler handler) {
-            handler.halt(this);
-        }
-    }
+    record Halt(HaltCode code, String evidence) implements Effect {}
 }

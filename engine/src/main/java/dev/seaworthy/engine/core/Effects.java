@@ -23,12 +23,7 @@ public final class Effects {
         return pending.isEmpty();
     }
 
-    /** Passes every pending effect to the handler, oldest first, and removes it. */
-    public void drainTo(Effect.Handler handler) {
-        drain(effect -> effect.applyTo(handler));
-    }
-
-    /** Like {@link #drainTo}, for callers that treat all kinds of effects alike. */
+    /** Passes every pending effect to the action, oldest first, and removes it. */
     public void drain(Consumer<Effect> action) {
         List<Effect> effects = pending;
         pending = draining;

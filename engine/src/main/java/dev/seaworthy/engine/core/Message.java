@@ -17,54 +17,16 @@ public sealed interface Message {
     /** The sender's current term when it sent this. */
     long term();
 
-    /** Calls the handler's method for this kind of message. */
-    void deliverTo(Handler handler);
-
-    /** One method per kind of message. */
-    interface Handler {
-        void onPreVote(PreVote message);
-
-        void onPreVoteReply(PreVoteReply message);
-
-        void onRequestVote(RequestVote message);
-
-        void onRequestVoteReply(RequestVoteReply message);
-
-        void onAppendEntries(AppendEntries message);
-
-        void onAppendEntriesReply(AppendEntriesReply message);
-
-        void onInstallSnapshot(InstallSnapshot message);
-
-        void onInstallSnapshotReply(InstallSnapshotReply message);
-
-        void onTimeoutNow(TimeoutNow message);
-
-        void onReadIndex(ReadIndex message);
-
-        void onReadIndexReply(ReadIndexReply message);
-    }
-
     /**
      * Asks whether the receiver would vote for the sender in term {@code term + 1} (thesis §9.6). The reply promises
      * nothing, and no durable state changes.
      *
      * @param last the last entry of the sender's log
      */
-    record PreVote(Member from, Member to, long term, EntryId last) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onPreVote(this);
-        }
-    }
+    record PreVote(Member from, Member to, long term, EntryId last) implements Message {}
 
     /** Answers {@link PreVote}. */
-    record PreVoteReply(Member from, Member to, long term, boolean granted) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onPreVoteReply(this);
-        }
-    }
+    record PreVoteReply(Member from, Member to, long term, boolean granted) implements Message {}
 
     /**
      * Asks for the receiver's vote in {@code term} (§5.2).
@@ -73,20 +35,10 @@ public sealed interface Message {
      * @param transfer whether the current leader requested this election (thesis §4.2.3); if so, having heard from a
      *     leader is no reason to withhold the vote
      */
-    record RequestVote(Member from, Member to, long term, EntryId last, boolean transfer) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onRequestVote(this);
-        }
-    }
+    record RequestVote(Member from, Member to, long term, EntryId last, boolean transfer) implements Message {}
 
     /** Answers {@link RequestVote}. A vote is sent only once it is durable. */
-    record RequestVoteReply(Member from, Member to, long term, boolean granted) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onRequestVoteReply(this);
-        }
-    }
+    record RequestVoteReply(Member from, Member to, long term, boolean granted) implements Message {}
 
     /**
      * Replicates entries. Without entries, it serves as a heartbeat (§5.3).
@@ -113,11 +65,6 @@ public sealed interface Message {
         public AppendEntries withEntries(Entries carried) {
             return new AppendEntries(from, to, term, prev, leaderCommit, readSequence, recovered, carried);
         }
-
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onAppendEntries(this);
-        }
     }
 
     /**
@@ -142,12 +89,7 @@ public sealed interface Message {
             EntryId hint,
             long readSequence,
             long incarnation)
-            implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onAppendEntriesReply(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Sends a snapshot chunk to a member whose next entry is no longer in the leader's log (§7).
@@ -162,11 +104,6 @@ public sealed interface Message {
         public InstallSnapshot withChunk(Chunk carried) {
             return new InstallSnapshot(from, to, term, snapshot, offset, carried);
         }
-
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onInstallSnapshot(this);
-        }
     }
 
     /**
@@ -179,24 +116,14 @@ public sealed interface Message {
      */
     record InstallSnapshotReply(
             Member from, Member to, long term, EntryId last, long offset, boolean installed, long incarnation)
-            implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onInstallSnapshotReply(this);
-        }
-    }
+            implements Message {}
 
     /**
      * Instructs the receiver to campaign immediately, because the leader hands over to it (thesis §3.10).
      *
      * @param last the last entry of the leader's log; a receiver that does not hold it could not win
      */
-    record TimeoutNow(Member from, Member to, long term, EntryId last) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onTimeoutNow(this);
-        }
-    }
+    record TimeoutNow(Member from, Member to, long term, EntryId last) implements Message {}
 
     /**
      * Asks the leader, on behalf of a follower or learner, for an index from which a read is linearizable (thesis
@@ -205,12 +132,7 @@ public sealed interface Message {
      * @param boot identifies the sender's process; drawn at each start, when sequence numbers start over
      * @param sequence the number of the sender's newest read; the reply is valid for all its reads up to this one
      */
-    record ReadIndex(Member from, Member to, long term, long boot, long sequence) implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onReadIndex(this);
-        }
-    }
+    record ReadIndex(Member from, Member to, long term, long boot, long sequence) implements Message {}
 
     /**
      * Answers {@link ReadIndex}.
@@ -220,10 +142,5 @@ public sealed interface Message {
      * @param readIndex reads up to {@code sequence} are linearizable once this index is applied
      */
     record ReadIndexReply(Member from, Member to, long term, long boot, long sequence, long readIndex)
-            implements Message {
-        @Override
-        public void deliverTo(Handler handler) {
-            handler.onReadIndexReply(this);
-        }
-    }
+            implements Message {}
 }

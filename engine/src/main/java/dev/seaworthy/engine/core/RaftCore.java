@@ -25,8 +25,8 @@ public final class RaftCore {
     private final Membership membership;
     final Snapshots snapshots;
     final LeadershipPolicy policy;
-    private final Message.Handler currentTerm;
-    private final Message.Handler earlierTerm;
+    private final CurrentTermHandler currentTerm;
+    private final StaleTermHandler earlierTerm;
 
     /** Creates a core that continues from its durable state. It does nothing before {@link #onStart}. */
     public RaftCore(CoreOptions options, CoreStart start) {
@@ -84,7 +84,11 @@ public final class RaftCore {
         if (message.term() > state.term()) {
             transitions.adoptTerm(message.term());
         }
-        message.deliverTo(message.term() < state.term() ? earlierTerm : currentTerm);
+        if (message.term() < state.term()) {
+            earlierTerm.handle(message);
+        } else {
+            currentTerm.handle(message);
+        }
         finish();
     }
 

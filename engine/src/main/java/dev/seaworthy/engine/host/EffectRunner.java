@@ -15,7 +15,7 @@ import dev.seaworthy.engine.entry.SnapshotChunk;
 import java.util.function.Consumer;
 
 /** Carries out the core's effects, with the payloads that came with the input being handled. Not thread safe. */
-final class EffectRunner implements Consumer<Effect>, Effect.Handler {
+final class EffectRunner implements Consumer<Effect> {
     private static final byte[] NOTHING = {};
 
     private final Ports ports;
@@ -95,11 +95,36 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     @Override
     public void accept(Effect effect) {
         ports.observer().onEffect(effect);
-        effect.applyTo(this);
+        handle(effect);
     }
 
-    @Override
-    public void saveHardState(Effect.SaveHardState effect) {
+    private void handle(Effect next) {
+        switch (next) {
+            case Effect.SaveHardState effect -> saveHardState(effect);
+            case Effect.TruncateLog effect -> truncateLog(effect);
+            case Effect.AppendLog effect -> appendLog(effect);
+            case Effect.AppendOwn effect -> appendOwn(effect);
+            case Effect.CompactLog effect -> compactLog(effect);
+            case Effect.InstallSnapshot effect -> installSnapshot(effect);
+            case Effect.ReceiveChunk effect -> receiveChunk(effect);
+            case Effect.FinishSnapshot effect -> finishSnapshot(effect);
+            case Effect.SendChunk effect -> catchUp.send(effect);
+            case Effect.DropSnapshot effect -> applier.drop(effect.snapshot());
+            case Effect.Send effect -> outbox.add(effect);
+            case Effect.SendEntries effect -> sendEntries(effect);
+            case Effect.AdvanceCommit _ -> {
+                // The replica applies entries at the end of its run.
+            }
+            case Effect.ReadReady effect -> waiting.reads().onConfirmed(effect, nowNanos);
+            case Effect.ReadFailed effect -> waiting.reads().onFailed(effect, core.leaderId());
+            case Effect.ChangeRole effect -> changeRole(effect);
+            case Effect.ActivateConfiguration _, Effect.Ignore _ -> {}
+            case Effect.EndTransfer effect -> endTransfer(effect);
+            case Effect.Halt effect -> halt(effect);
+        }
+    }
+
+    private void saveHardState(Effect.SaveHardState effect) {
         batch.hardState(effect.state(), effect.ioSeq());
         if (core.isHalted() && effect.state().halt() != null) {
             // A halted replica submits nothing at the end of its run.
@@ -108,14 +133,12 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         }
     }
 
-    @Override
-    public void truncateLog(Effect.TruncateLog effect) {
+    private void truncateLog(Effect.TruncateLog effect) {
         log.truncateFrom(effect.fromIndex());
         batch.truncate(effect.fromIndex(), effect.ioSeq());
     }
 
-    @Override
-    public void appendLog(Effect.AppendLog effect) {
+    private void appendLog(Effect.AppendLog effect) {
         if (proposedCommand != null) {
             append(
                     new LogEntry(
@@ -129,21 +152,18 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         }
     }
 
-    @Override
-    public void appendOwn(Effect.AppendOwn effect) {
+    private void appendOwn(Effect.AppendOwn effect) {
         byte[] payload = effect.configuration() == null ? NOTHING : ConfigurationCodec.encode(effect.configuration());
         append(new LogEntry(effect.index(), core.term(), effect.kind(), timeNow(), payload), effect.ioSeq());
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
+    private void compactLog(Effect.CompactLog effect) {
         log.compactTo(effect.base().index());
         batch.start(new LogStart(effect.snapshot(), effect.base()), effect.ioSeq());
         waiting.snapshots().written(effect.ioSeq(), effect.snapshot().last().index());
     }
 
-    @Override
-    public void installSnapshot(Effect.InstallSnapshot effect) {
+    private void installSnapshot(Effect.InstallSnapshot effect) {
         SnapshotMeta snapshot = effect.snapshot();
         batch.truncate(1, effect.ioSeq());
         batch.start(new LogStart(snapshot, snapshot.last()), effect.ioSeq());
@@ -156,14 +176,12 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         waiting.snapshots().written(effect.ioSeq(), snapshot.last().index());
     }
 
-    @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {
+    private void receiveChunk(Effect.ReceiveChunk effect) {
         byte[] content = arrivedChunk == null ? NOTHING : arrivedChunk.content();
         ports.snapshots().receive(effect.snapshot(), effect.offset(), content);
     }
 
-    @Override
-    public void finishSnapshot(Effect.FinishSnapshot effect) {
+    private void finishSnapshot(Effect.FinishSnapshot effect) {
         snapshotSenderTerm = core.term();
         ports.snapshots().finish(effect.snapshot());
     }
@@ -172,23 +190,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         return snapshotSenderTerm;
     }
 
-    @Override
-    public void sendChunk(Effect.SendChunk effect) {
-        catchUp.send(effect);
-    }
-
-    @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {
-        applier.drop(effect.snapshot());
-    }
-
-    @Override
-    public void send(Effect.Send effect) {
-        outbox.add(effect);
-    }
-
-    @Override
-    public void sendEntries(Effect.SendEntries effect) {
+    private void sendEntries(Effect.SendEntries effect) {
         Message.AppendEntries header = effect.header();
         long first = header.prev().index() + 1;
         if (first > effect.lastIndex()) {
@@ -201,23 +203,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         }
     }
 
-    @Override
-    public void advanceCommit(Effect.AdvanceCommit effect) {
-        // The replica applies entries at the end of its run.
-    }
-
-    @Override
-    public void readReady(Effect.ReadReady effect) {
-        waiting.reads().onConfirmed(effect, nowNanos);
-    }
-
-    @Override
-    public void readFailed(Effect.ReadFailed effect) {
-        waiting.reads().onFailed(effect, core.leaderId());
-    }
-
-    @Override
-    public void changeRole(Effect.ChangeRole effect) {
+    private void changeRole(Effect.ChangeRole effect) {
         if (effect.role() == RoleName.LEADER) {
             leaderTimeNanos = log.lastTimeNanos();
             leaderSinceNanos = nowNanos;
@@ -229,22 +215,14 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         }
     }
 
-    @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {}
-
-    @Override
-    public void endTransfer(Effect.EndTransfer effect) {
+    private void endTransfer(Effect.EndTransfer effect) {
         waiting.endTransfer(
                 effect.reason() == Reason.TRANSFERRED
                         ? new TransferOutcome.HandedOver(effect.target())
                         : new TransferOutcome.Failed(effect.reason(), core.leaderId()));
     }
 
-    @Override
-    public void ignore(Effect.Ignore effect) {}
-
-    @Override
-    public void halt(Effect.Halt effect) {
+    private void halt(Effect.Halt effect) {
         // The replica ends all requests at the end of its run.
         haltCause = effect;
     }

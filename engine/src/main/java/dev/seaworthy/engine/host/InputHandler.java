@@ -16,7 +16,7 @@ import dev.seaworthy.engine.wire.ServiceFrame;
 import java.util.function.Consumer;
 
 /** Passes the inputs of a replica to its core. Not thread safe. */
-final class InputHandler implements Input.Handler {
+final class InputHandler {
     private final Replica replica;
     private final RaftCore core;
     private final Ports ports;
@@ -46,8 +46,26 @@ final class InputHandler implements Input.Handler {
         return effects.isRecordingHalt();
     }
 
-    @Override
-    public void onFrame(Input.Frame input) {
+    void handle(Input next) {
+        switch (next) {
+            case Input.Frame input -> onFrame(input);
+            case Input.Proposal input -> onProposal(input);
+            case Input.Read input -> waiting.reads().arrived(input.read());
+            case Input.ReadAt input -> waiting.reads().arrivedAt(input.read(), input.minIndex());
+            case Input.Change input -> parts.changes().add(replica.nowNanos(), input.change(), input.listener());
+            case Input.Transfer input -> onTransfer(input);
+            case Input.Persisted input -> onPersisted(input);
+            case Input.Failed input -> onFailed(input);
+            case Input.Disk input -> onDisk(input);
+            case Input.Task input -> input.work().run();
+            case Input.EntriesRead input -> parts.logReads().onAnswer(input.entries());
+            case Input.ChunkRead input -> parts.catchUp().chunkRead(input.content());
+            case Input.SnapshotSaved input -> onSnapshotSaved(input);
+            case Input.SnapshotReceived input -> onSnapshotReceived(input);
+        }
+    }
+
+    private void onFrame(Input.Frame input) {
         if (ServiceFrame.isForExtension(input.bytes())) {
             refusedFrames += replica.deliverToExtensions(input.bytes()) ? 0 : 1;
             return;
@@ -84,8 +102,7 @@ final class InputHandler implements Input.Handler {
         }
     }
 
-    @Override
-    public void onProposal(Input.Proposal input) {
+    private void onProposal(Input.Proposal input) {
         boolean leads = core.role() == RoleName.LEADER;
         if (leads && parts.applier().external().isBacklogged()) {
             refuse(input.listener(), Reason.OVERLOADED, 0);
@@ -127,23 +144,7 @@ final class InputHandler implements Input.Handler {
                 : "";
     }
 
-    @Override
-    public void onRead(Input.Read input) {
-        waiting.reads().arrived(input.read());
-    }
-
-    @Override
-    public void onReadAt(Input.ReadAt input) {
-        waiting.reads().arrivedAt(input.read(), input.minIndex());
-    }
-
-    @Override
-    public void onChange(Input.Change input) {
-        parts.changes().add(replica.nowNanos(), input.change(), input.listener());
-    }
-
-    @Override
-    public void onTransfer(Input.Transfer input) {
+    private void onTransfer(Input.Transfer input) {
         Admission admission = core.onTransfer(replica.nowNanos(), input.nodeId());
         if (admission.isAccepted()) {
             waiting.transfer(input.listener());
@@ -153,8 +154,7 @@ final class InputHandler implements Input.Handler {
         }
     }
 
-    @Override
-    public void onPersisted(Input.Persisted input) {
+    private void onPersisted(Input.Persisted input) {
         effects.onWritesEnded(input.ioSeq());
         core.onPersisted(replica.nowNanos(), input.ioSeq());
         if (!core.isHalted()) {
@@ -163,39 +163,25 @@ final class InputHandler implements Input.Handler {
         }
     }
 
-    @Override
-    public void onFailed(Input.Failed input) {
+    private void onFailed(Input.Failed input) {
         if (input.code() == HaltCode.STORAGE_FAILED) {
             effects.onWritesEnded(Long.MAX_VALUE);
         }
         core.onFailure(replica.nowNanos(), input.code(), input.evidence());
     }
 
-    @Override
-    public void onDisk(Input.Disk input) {
+    private void onDisk(Input.Disk input) {
         ports.observer().onDiskCondition(input.condition());
         replica.fullDisks().onDiskCondition(input.condition());
         core.onDiskCondition(replica.nowNanos(), input.condition());
     }
 
-    @Override
-    public void onEntriesRead(Input.EntriesRead input) {
-        parts.logReads().onAnswer(input.entries());
-    }
-
-    @Override
-    public void onChunkRead(Input.ChunkRead input) {
-        parts.catchUp().chunkRead(input.content());
-    }
-
-    @Override
-    public void onSnapshotSaved(Input.SnapshotSaved input) {
+    private void onSnapshotSaved(Input.SnapshotSaved input) {
         parts.applier().snapshotSaved(input.snapshot());
         new SnapshotEvents(core).onSnapshotSaved(replica.nowNanos(), input.snapshot(), replica.obsoleteIndex());
     }
 
-    @Override
-    public void onSnapshotReceived(Input.SnapshotReceived input) {
+    private void onSnapshotReceived(Input.SnapshotReceived input) {
         Consumer<Boolean> finish = usable -> {
             core.onSnapshotReceived(replica.nowNanos(), input.snapshot(), usable);
             replica.carryOut();

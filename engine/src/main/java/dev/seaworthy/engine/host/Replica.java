@@ -279,7 +279,7 @@ public final class Replica {
         nowNanos = now;
         fullDisks.update();
         while (!inbox.isEmpty()) {
-            inbox.remove().deliverTo(inputs);
+            inputs.handle(inbox.remove());
             carryOut();
         }
         fitness.update();

@@ -3,7 +3,7 @@ package dev.seaworthy.engine.trace;
 import dev.seaworthy.engine.core.Message;
 
 /** Adds the fields of a message to a line. */
-record MessageFields(TraceEventBuilder line) implements Message.Handler {
+record MessageFields(TraceEventBuilder line) {
 
     /** Creates a line about a message: its kind, sender, receiver and term, then the fields specific to its kind. */
     static TraceEventBuilder of(String name, Message message) {
@@ -12,7 +12,7 @@ record MessageFields(TraceEventBuilder line) implements Message.Handler {
                 .with("from", message.from())
                 .with("to", message.to())
                 .with("term", message.term());
-        message.deliverTo(new MessageFields(line));
+        new MessageFields(line).handle(message);
         return line;
     }
 
@@ -21,28 +21,25 @@ record MessageFields(TraceEventBuilder line) implements Message.Handler {
         return message.getClass().getSimpleName();
     }
 
-    @Override
-    public void onPreVote(Message.PreVote message) {
-        line.with("last", message.last());
+    private void handle(Message next) {
+        switch (next) {
+            case Message.PreVote message -> line.with("last", message.last());
+            case Message.PreVoteReply message -> line.with("granted", message.granted());
+            case Message.RequestVote message ->
+                line.with("last", message.last()).with("transfer", message.transfer());
+            case Message.RequestVoteReply message -> line.with("granted", message.granted());
+            case Message.AppendEntries message -> onAppendEntries(message);
+            case Message.AppendEntriesReply message -> onAppendEntriesReply(message);
+            case Message.InstallSnapshot message -> onInstallSnapshot(message);
+            case Message.InstallSnapshotReply message -> onInstallSnapshotReply(message);
+            case Message.TimeoutNow message -> line.with("last", message.last());
+            case Message.ReadIndex message -> line.with("read", message.sequence());
+            case Message.ReadIndexReply message ->
+                line.with("read", message.sequence()).with("index", message.readIndex());
+        }
     }
 
-    @Override
-    public void onPreVoteReply(Message.PreVoteReply message) {
-        line.with("granted", message.granted());
-    }
-
-    @Override
-    public void onRequestVote(Message.RequestVote message) {
-        line.with("last", message.last()).with("transfer", message.transfer());
-    }
-
-    @Override
-    public void onRequestVoteReply(Message.RequestVoteReply message) {
-        line.with("granted", message.granted());
-    }
-
-    @Override
-    public void onAppendEntries(Message.AppendEntries message) {
+    private void onAppendEntries(Message.AppendEntries message) {
         line.with("prev", message.prev())
                 .with("entries", message.entries().count())
                 .with("commit", message.leaderCommit())
@@ -50,8 +47,7 @@ record MessageFields(TraceEventBuilder line) implements Message.Handler {
                 .with("recovered", message.recovered());
     }
 
-    @Override
-    public void onAppendEntriesReply(Message.AppendEntriesReply message) {
+    private void onAppendEntriesReply(Message.AppendEntriesReply message) {
         line.with("success", message.success())
                 .with("index", message.index())
                 .with("hint", message.hint())
@@ -59,34 +55,17 @@ record MessageFields(TraceEventBuilder line) implements Message.Handler {
                 .with("incarnation", message.incarnation());
     }
 
-    @Override
-    public void onInstallSnapshot(Message.InstallSnapshot message) {
+    private void onInstallSnapshot(Message.InstallSnapshot message) {
         line.with("snapshot", message.snapshot())
                 .with("offset", message.offset())
                 .with("bytes", message.chunk().bytes())
                 .with("of", message.snapshot().bytes());
     }
 
-    @Override
-    public void onInstallSnapshotReply(Message.InstallSnapshotReply message) {
+    private void onInstallSnapshotReply(Message.InstallSnapshotReply message) {
         line.with("snapshot", message.last())
                 .with("offset", message.offset())
                 .with("installed", message.installed())
                 .with("incarnation", message.incarnation());
-    }
-
-    @Override
-    public void onTimeoutNow(Message.TimeoutNow message) {
-        line.with("last", message.last());
-    }
-
-    @Override
-    public void onReadIndex(Message.ReadIndex message) {
-        line.with("read", message.sequence());
-    }
-
-    @Override
-    public void onReadIndexReply(Message.ReadIndexReply message) {
-        line.with("read", message.sequence()).with("index", message.readIndex());
     }
 }

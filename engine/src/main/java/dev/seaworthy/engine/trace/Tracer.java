@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  * entry applied. Called on the replica's thread.
  */
 @ApiStatus.Internal
-public final class Tracer implements ReplicaObserver, Effect.Handler {
+public final class Tracer implements ReplicaObserver {
     private final TraceSink sink;
 
     /** Creates a tracer that passes each event to {@code sink} immediately. */
@@ -25,7 +25,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
 
     @Override
     public void onEffect(Effect effect) {
-        effect.applyTo(this);
+        handle(effect);
     }
 
     @Override
@@ -65,8 +65,54 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
         emit(named("disk").with("condition", condition));
     }
 
-    @Override
-    public void saveHardState(Effect.SaveHardState effect) {
+    private void handle(Effect next) {
+        switch (next) {
+            case Effect.SaveHardState effect -> saveHardState(effect);
+            case Effect.TruncateLog effect ->
+                emit(named("truncate")
+                        .with("from", effect.fromIndex())
+                        .with("term", effect.leaderTerm())
+                        .with("io", effect.ioSeq()));
+            case Effect.AppendLog effect -> appendLog(effect);
+            case Effect.AppendOwn effect ->
+                emit(named("append-own")
+                        .with("index", effect.index())
+                        .with("kind", effect.kind())
+                        .with("io", effect.ioSeq()));
+            case Effect.CompactLog effect ->
+                emit(named("compact")
+                        .with("snapshot", effect.snapshot())
+                        .with("base", effect.base())
+                        .with("io", effect.ioSeq()));
+            case Effect.InstallSnapshot effect ->
+                emit(named("install").with("snapshot", effect.snapshot()).with("io", effect.ioSeq()));
+            case Effect.ReceiveChunk effect ->
+                emit(named("receive-chunk").with("snapshot", effect.snapshot()).with("offset", effect.offset()));
+            case Effect.FinishSnapshot effect -> emit(named("finish-snapshot").with("snapshot", effect.snapshot()));
+            case Effect.SendChunk effect -> sendChunk(effect);
+            case Effect.DropSnapshot effect -> emit(named("drop-snapshot").with("snapshot", effect.snapshot()));
+            case Effect.Send effect ->
+                emit(MessageFields.of("send", effect.message()).with("after-io", effect.afterIo()));
+            case Effect.SendEntries effect ->
+                emit(MessageFields.of("send-entries", effect.header()).with("last", effect.lastIndex()));
+            case Effect.AdvanceCommit effect -> emit(named("commit").with("index", effect.commitIndex()));
+            case Effect.ReadReady effect ->
+                emit(named("read-ready").with("read", effect.sequence()).with("index", effect.readIndex()));
+            case Effect.ReadFailed effect ->
+                emit(named("read-failed").with("read", effect.sequence()).with("reason", effect.reason()));
+            case Effect.ChangeRole effect -> changeRole(effect);
+            case Effect.ActivateConfiguration effect ->
+                emit(named("configuration").with("index", effect.index()).with("members", effect.configuration()));
+            case Effect.EndTransfer effect ->
+                emit(named("transfer-ended").with("target", effect.target()).with("reason", effect.reason()));
+            case Effect.Ignore effect ->
+                emit(MessageFields.of("ignored", effect.message()).with("reason", effect.reason()));
+            case Effect.Halt effect ->
+                emit(named("halt").with("code", effect.code()).with("evidence", effect.evidence()));
+        }
+    }
+
+    private void saveHardState(Effect.SaveHardState effect) {
         emit(named("hard-state")
                 .with("term", effect.state().term())
                 .with("vote", effect.state().votedFor())
@@ -75,16 +121,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
                 .with("io", effect.ioSeq()));
     }
 
-    @Override
-    public void truncateLog(Effect.TruncateLog effect) {
-        emit(named("truncate")
-                .with("from", effect.fromIndex())
-                .with("term", effect.leaderTerm())
-                .with("io", effect.ioSeq()));
-    }
-
-    @Override
-    public void appendLog(Effect.AppendLog effect) {
+    private void appendLog(Effect.AppendLog effect) {
         emit(named("append")
                 .with("first", effect.firstIndex())
                 .with("last", effect.lastIndex())
@@ -92,39 +129,7 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
                 .with("io", effect.ioSeq()));
     }
 
-    @Override
-    public void appendOwn(Effect.AppendOwn effect) {
-        emit(named("append-own")
-                .with("index", effect.index())
-                .with("kind", effect.kind())
-                .with("io", effect.ioSeq()));
-    }
-
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
-        emit(named("compact")
-                .with("snapshot", effect.snapshot())
-                .with("base", effect.base())
-                .with("io", effect.ioSeq()));
-    }
-
-    @Override
-    public void installSnapshot(Effect.InstallSnapshot effect) {
-        emit(named("install").with("snapshot", effect.snapshot()).with("io", effect.ioSeq()));
-    }
-
-    @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {
-        emit(named("receive-chunk").with("snapshot", effect.snapshot()).with("offset", effect.offset()));
-    }
-
-    @Override
-    public void finishSnapshot(Effect.FinishSnapshot effect) {
-        emit(named("finish-snapshot").with("snapshot", effect.snapshot()));
-    }
-
-    @Override
-    public void sendChunk(Effect.SendChunk effect) {
+    private void sendChunk(Effect.SendChunk effect) {
         emit(named("send-chunk")
                 .with("to", effect.header().to())
                 .with("snapshot", effect.header().snapshot())
@@ -132,63 +137,12 @@ public final class Tracer implements ReplicaObserver, Effect.Handler {
                 .with("bytes", effect.bytes()));
     }
 
-    @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {
-        emit(named("drop-snapshot").with("snapshot", effect.snapshot()));
-    }
-
-    @Override
-    public void send(Effect.Send effect) {
-        emit(MessageFields.of("send", effect.message()).with("after-io", effect.afterIo()));
-    }
-
-    @Override
-    public void sendEntries(Effect.SendEntries effect) {
-        emit(MessageFields.of("send-entries", effect.header()).with("last", effect.lastIndex()));
-    }
-
-    @Override
-    public void advanceCommit(Effect.AdvanceCommit effect) {
-        emit(named("commit").with("index", effect.commitIndex()));
-    }
-
-    @Override
-    public void readReady(Effect.ReadReady effect) {
-        emit(named("read-ready").with("read", effect.sequence()).with("index", effect.readIndex()));
-    }
-
-    @Override
-    public void readFailed(Effect.ReadFailed effect) {
-        emit(named("read-failed").with("read", effect.sequence()).with("reason", effect.reason()));
-    }
-
-    @Override
-    public void changeRole(Effect.ChangeRole effect) {
+    private void changeRole(Effect.ChangeRole effect) {
         emit(named("role")
                 .with("role", effect.role())
                 .with("term", effect.term())
                 .with("leader", effect.leaderId())
                 .with("reason", effect.reason()));
-    }
-
-    @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        emit(named("configuration").with("index", effect.index()).with("members", effect.configuration()));
-    }
-
-    @Override
-    public void endTransfer(Effect.EndTransfer effect) {
-        emit(named("transfer-ended").with("target", effect.target()).with("reason", effect.reason()));
-    }
-
-    @Override
-    public void ignore(Effect.Ignore effect) {
-        emit(MessageFields.of("ignored", effect.message()).with("reason", effect.reason()));
-    }
-
-    @Override
-    public void halt(Effect.Halt effect) {
-        emit(named("halt").with("code", effect.code()).with("evidence", effect.evidence()));
     }
 
     private static TraceEventBuilder named(String name) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /** Encodes one frame. Not reusable. */
-final class FrameEncoder implements Message.Handler {
+final class FrameEncoder {
     private static final byte[] NO_BYTES = {};
 
     private final int capabilities;
@@ -41,36 +41,43 @@ final class FrameEncoder implements Message.Handler {
     }
 
     ByteBuffer[] encode(Message message) {
-        message.deliverTo(this);
+        switch (message) {
+            case PreVote kind -> onPreVote(kind);
+            case PreVoteReply kind -> onPreVoteReply(kind);
+            case RequestVote kind -> onRequestVote(kind);
+            case RequestVoteReply kind -> onRequestVoteReply(kind);
+            case AppendEntries kind -> onAppendEntries(kind);
+            case AppendEntriesReply kind -> onAppendEntriesReply(kind);
+            case InstallSnapshot kind -> onInstallSnapshot(kind);
+            case InstallSnapshotReply kind -> onInstallSnapshotReply(kind);
+            case TimeoutNow kind -> onTimeoutNow(kind);
+            case ReadIndex kind -> onReadIndex(kind);
+            case ReadIndexReply kind -> onReadIndexReply(kind);
+        }
         finishFrame();
         return frame;
     }
 
-    @Override
-    public void onPreVote(PreVote message) {
+    private void onPreVote(PreVote message) {
         entryId(begin(FrameCodec.PRE_VOTE, message, FrameCodec.PRE_VOTE_BODY_BYTES), message.last());
     }
 
-    @Override
-    public void onPreVoteReply(PreVoteReply message) {
+    private void onPreVoteReply(PreVoteReply message) {
         begin(FrameCodec.PRE_VOTE_REPLY, message, FrameCodec.VOTE_REPLY_BODY_BYTES)
                 .put(flag(message.granted()));
     }
 
-    @Override
-    public void onRequestVote(RequestVote message) {
+    private void onRequestVote(RequestVote message) {
         ByteBuffer out = begin(FrameCodec.REQUEST_VOTE, message, FrameCodec.REQUEST_VOTE_BODY_BYTES);
         entryId(out, message.last()).put(flag(message.transfer()));
     }
 
-    @Override
-    public void onRequestVoteReply(RequestVoteReply message) {
+    private void onRequestVoteReply(RequestVoteReply message) {
         begin(FrameCodec.REQUEST_VOTE_REPLY, message, FrameCodec.VOTE_REPLY_BODY_BYTES)
                 .put(flag(message.granted()));
     }
 
-    @Override
-    public void onAppendEntries(AppendEntries message) {
+    private void onAppendEntries(AppendEntries message) {
         List<LogEntry> entries = entriesOf(message.entries());
         int count = entries.size();
         long payloadBytes = 0;
@@ -96,15 +103,13 @@ final class FrameEncoder implements Message.Handler {
         }
     }
 
-    @Override
-    public void onAppendEntriesReply(AppendEntriesReply message) {
+    private void onAppendEntriesReply(AppendEntriesReply message) {
         ByteBuffer out = begin(FrameCodec.APPEND_ENTRIES_REPLY, message, FrameCodec.APPEND_REPLY_BODY_BYTES);
         out.put(flag(message.success())).putLong(message.index());
         entryId(out, message.hint()).putLong(message.readSequence()).putLong(message.incarnation());
     }
 
-    @Override
-    public void onInstallSnapshot(InstallSnapshot message) {
+    private void onInstallSnapshot(InstallSnapshot message) {
         SnapshotMeta snapshot = message.snapshot();
         byte[] configuration = ConfigurationCodec.encode(snapshot.configuration());
         byte[] content = contentOf(message.chunk());
@@ -120,27 +125,23 @@ final class FrameEncoder implements Message.Handler {
         }
     }
 
-    @Override
-    public void onInstallSnapshotReply(InstallSnapshotReply message) {
+    private void onInstallSnapshotReply(InstallSnapshotReply message) {
         ByteBuffer out = begin(FrameCodec.INSTALL_SNAPSHOT_REPLY, message, FrameCodec.SNAPSHOT_REPLY_BODY_BYTES);
         entryId(out, message.last()).putLong(message.offset());
         out.put(flag(message.installed())).putLong(message.incarnation());
     }
 
-    @Override
-    public void onTimeoutNow(TimeoutNow message) {
+    private void onTimeoutNow(TimeoutNow message) {
         entryId(begin(FrameCodec.TIMEOUT_NOW, message, FrameCodec.TIMEOUT_NOW_BODY_BYTES), message.last());
     }
 
-    @Override
-    public void onReadIndex(ReadIndex message) {
+    private void onReadIndex(ReadIndex message) {
         begin(FrameCodec.READ_INDEX, message, FrameCodec.READ_INDEX_BODY_BYTES)
                 .putLong(message.boot())
                 .putLong(message.sequence());
     }
 
-    @Override
-    public void onReadIndexReply(ReadIndexReply message) {
+    private void onReadIndexReply(ReadIndexReply message) {
         begin(FrameCodec.READ_INDEX_REPLY, message, FrameCodec.READ_INDEX_REPLY_BODY_BYTES)
                 .putLong(message.boot())
                 .putLong(message.sequence())

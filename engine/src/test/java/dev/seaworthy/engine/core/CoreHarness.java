@@ -9,7 +9,7 @@ import java.util.List;
  * One core, the events that a test feeds it, and all its effects. Keeps the log as a host would, and holds messages
  * back until the write that they wait for is reported durable. Time, in nanoseconds, passes only when a test says so.
  */
-final class CoreHarness implements Effect.Handler {
+final class CoreHarness {
     /** Small round numbers: timeouts of 150 to 300 ns, heartbeats every 50. */
     static final Limits LIMITS = new Limits(150, 300, 50, 1000, 10, 4, 2000, 5000, 1500, 100, 5, 100_000, 0);
 
@@ -242,24 +242,46 @@ final class CoreHarness implements Effect.Handler {
     }
 
     void drain() {
-        core.effects().drainTo(this);
+        core.effects().drain(this::handle);
     }
 
-    @Override
-    public void saveHardState(Effect.SaveHardState effect) {
+    void handle(Effect next) {
+        switch (next) {
+            case Effect.SaveHardState effect -> saveHardState(effect);
+            case Effect.TruncateLog effect -> truncateLog(effect);
+            case Effect.AppendLog effect -> appendLog(effect);
+            case Effect.AppendOwn effect -> appendOwn(effect);
+            case Effect.CompactLog effect -> compactLog(effect);
+            case Effect.InstallSnapshot effect -> installSnapshot(effect);
+            case Effect.ReceiveChunk effect -> effects.add(effect);
+            case Effect.FinishSnapshot effect -> effects.add(effect);
+            case Effect.SendChunk effect -> sendChunk(effect);
+            case Effect.DropSnapshot effect -> effects.add(effect);
+            case Effect.EndTransfer effect -> effects.add(effect);
+            case Effect.Send effect -> send(effect);
+            case Effect.SendEntries effect -> sendEntries(effect);
+            case Effect.AdvanceCommit effect -> effects.add(effect);
+            case Effect.ReadReady effect -> effects.add(effect);
+            case Effect.ReadFailed effect -> effects.add(effect);
+            case Effect.ChangeRole effect -> effects.add(effect);
+            case Effect.ActivateConfiguration effect -> effects.add(effect);
+            case Effect.Ignore effect -> effects.add(effect);
+            case Effect.Halt effect -> effects.add(effect);
+        }
+    }
+
+    private void saveHardState(Effect.SaveHardState effect) {
         effects.add(effect);
         issued = effect.ioSeq();
     }
 
-    @Override
-    public void truncateLog(Effect.TruncateLog effect) {
+    private void truncateLog(Effect.TruncateLog effect) {
         effects.add(effect);
         issued = effect.ioSeq();
         log.subList((int) (effect.fromIndex() - 1 - baseIndex), log.size()).clear();
     }
 
-    @Override
-    public void appendLog(Effect.AppendLog effect) {
+    private void appendLog(Effect.AppendLog effect) {
         effects.add(effect);
         issued = effect.ioSeq();
         assertEquals(baseIndex + log.size() + 1L, effect.firstIndex(), "entries follow on");
@@ -276,8 +298,7 @@ final class CoreHarness implements Effect.Handler {
         return TestEntries.Entry.command(core.term(), proposedBytes);
     }
 
-    @Override
-    public void appendOwn(Effect.AppendOwn effect) {
+    private void appendOwn(Effect.AppendOwn effect) {
         effects.add(effect);
         issued = effect.ioSeq();
         assertEquals(baseIndex + log.size() + 1L, effect.index(), "entries follow on");
@@ -285,52 +306,28 @@ final class CoreHarness implements Effect.Handler {
         log.add(new TestEntries.Entry(core.term(), effect.kind(), bytes, effect.configuration()));
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
+    private void compactLog(Effect.CompactLog effect) {
         effects.add(effect);
         issued = effect.ioSeq();
         log.subList(0, (int) (effect.base().index() - baseIndex)).clear();
         baseIndex = effect.base().index();
     }
 
-    @Override
-    public void installSnapshot(Effect.InstallSnapshot effect) {
+    private void installSnapshot(Effect.InstallSnapshot effect) {
         effects.add(effect);
         issued = effect.ioSeq();
         log.clear();
         baseIndex = effect.snapshot().last().index();
     }
 
-    @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void finishSnapshot(Effect.FinishSnapshot effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void sendChunk(Effect.SendChunk effect) {
+    private void sendChunk(Effect.SendChunk effect) {
         effects.add(effect);
         Message.InstallSnapshot header = effect.header();
         left.add(new Message.InstallSnapshot(
                 header.from(), header.to(), header.term(), header.snapshot(), header.offset(), effect::bytes));
     }
 
-    @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void endTransfer(Effect.EndTransfer effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void send(Effect.Send effect) {
+    private void send(Effect.Send effect) {
         effects.add(effect);
         leaveOrWait(effect);
     }
@@ -343,48 +340,12 @@ final class CoreHarness implements Effect.Handler {
         }
     }
 
-    @Override
-    public void sendEntries(Effect.SendEntries effect) {
+    private void sendEntries(Effect.SendEntries effect) {
         effects.add(effect);
         Message.AppendEntries header = effect.header();
         List<TestEntries.Entry> entries = effect.lastIndex() == header.prev().index()
                 ? List.of()
                 : log.subList((int) (header.prev().index() - baseIndex), (int) (effect.lastIndex() - baseIndex));
         left.add(header.withEntries(new TestEntries(entries)));
-    }
-
-    @Override
-    public void advanceCommit(Effect.AdvanceCommit effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void readReady(Effect.ReadReady effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void readFailed(Effect.ReadFailed effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void changeRole(Effect.ChangeRole effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void ignore(Effect.Ignore effect) {
-        effects.add(effect);
-    }
-
-    @Override
-    public void halt(Effect.Halt effect) {
-        effects.add(effect);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** A core with a disk that syncs when the story says so. Reports everything that happens to it. */
-final class StoryNode implements Effect.Handler {
+final class StoryNode {
     /** Effects that are not reported when they are emitted: the story reports the message when it is sent. */
     private static final Set<String> UNTOLD = Set.of("send", "send-entries", "send-chunk");
 
@@ -117,7 +117,7 @@ final class StoryNode implements Effect.Handler {
 
     void drain() {
         while (!core.effects().isEmpty()) {
-            core.effects().drainTo(this);
+            core.effects().drain(this::handle);
         }
     }
 
@@ -132,21 +132,43 @@ final class StoryNode implements Effect.Handler {
         sent.accept(this, message);
     }
 
-    @Override
-    public void saveHardState(Effect.SaveHardState effect) {
+    void handle(Effect next) {
+        switch (next) {
+            case Effect.SaveHardState effect -> saveHardState(effect);
+            case Effect.TruncateLog effect -> truncateLog(effect);
+            case Effect.AppendLog effect -> appendLog(effect);
+            case Effect.AppendOwn effect -> appendOwn(effect);
+            case Effect.CompactLog effect -> compactLog(effect);
+            case Effect.InstallSnapshot effect -> installSnapshot(effect);
+            case Effect.ReceiveChunk effect -> tracer.onEffect(effect);
+            case Effect.FinishSnapshot effect -> finishSnapshot(effect);
+            case Effect.SendChunk effect -> sendChunk(effect);
+            case Effect.DropSnapshot effect -> tracer.onEffect(effect);
+            case Effect.Send effect -> send(effect);
+            case Effect.SendEntries effect -> sendEntries(effect);
+            case Effect.AdvanceCommit effect -> tracer.onEffect(effect);
+            case Effect.ReadReady effect -> tracer.onEffect(effect);
+            case Effect.ReadFailed effect -> tracer.onEffect(effect);
+            case Effect.ChangeRole effect -> tracer.onEffect(effect);
+            case Effect.ActivateConfiguration effect -> tracer.onEffect(effect);
+            case Effect.EndTransfer effect -> tracer.onEffect(effect);
+            case Effect.Ignore effect -> tracer.onEffect(effect);
+            case Effect.Halt effect -> tracer.onEffect(effect);
+        }
+    }
+
+    private void saveHardState(Effect.SaveHardState effect) {
         tracer.onEffect(effect);
         disk.write(effect);
     }
 
-    @Override
-    public void truncateLog(Effect.TruncateLog effect) {
+    private void truncateLog(Effect.TruncateLog effect) {
         tracer.onEffect(effect);
         disk.write(effect);
         log.subList((int) (effect.fromIndex() - 1 - baseIndex), log.size()).clear();
     }
 
-    @Override
-    public void appendLog(Effect.AppendLog effect) {
+    private void appendLog(Effect.AppendLog effect) {
         tracer.onEffect(effect);
         int count = (int) (effect.lastIndex() - effect.firstIndex() + 1);
         List<TestEntries.Entry> added = new ArrayList<>();
@@ -160,8 +182,7 @@ final class StoryNode implements Effect.Handler {
         disk.write(effect.ioSeq(), added);
     }
 
-    @Override
-    public void appendOwn(Effect.AppendOwn effect) {
+    private void appendOwn(Effect.AppendOwn effect) {
         tracer.onEffect(effect);
         int bytes = effect.configuration() == null ? 0 : effect.configuration().encodedBytes();
         TestEntries.Entry own = new TestEntries.Entry(core.term(), effect.kind(), bytes, effect.configuration());
@@ -169,47 +190,32 @@ final class StoryNode implements Effect.Handler {
         disk.write(effect.ioSeq(), List.of(own));
     }
 
-    @Override
-    public void compactLog(Effect.CompactLog effect) {
+    private void compactLog(Effect.CompactLog effect) {
         tracer.onEffect(effect);
         disk.write(effect);
         log.subList(0, (int) (effect.base().index() - baseIndex)).clear();
         baseIndex = effect.base().index();
     }
 
-    @Override
-    public void installSnapshot(Effect.InstallSnapshot effect) {
+    private void installSnapshot(Effect.InstallSnapshot effect) {
         tracer.onEffect(effect);
         disk.write(effect);
         log.clear();
         baseIndex = effect.snapshot().last().index();
     }
 
-    @Override
-    public void receiveChunk(Effect.ReceiveChunk effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void finishSnapshot(Effect.FinishSnapshot effect) {
+    private void finishSnapshot(Effect.FinishSnapshot effect) {
         finished = effect.snapshot();
         tracer.onEffect(effect);
     }
 
-    @Override
-    public void sendChunk(Effect.SendChunk effect) {
+    private void sendChunk(Effect.SendChunk effect) {
         Message.InstallSnapshot header = effect.header();
         leave(new Message.InstallSnapshot(
                 header.from(), header.to(), header.term(), header.snapshot(), header.offset(), effect::bytes));
     }
 
-    @Override
-    public void dropSnapshot(Effect.DropSnapshot effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void send(Effect.Send effect) {
+    private void send(Effect.Send effect) {
         if (effect.afterIo() <= persisted) {
             leave(effect.message());
         } else {
@@ -217,51 +223,10 @@ final class StoryNode implements Effect.Handler {
         }
     }
 
-    @Override
-    public void sendEntries(Effect.SendEntries effect) {
+    private void sendEntries(Effect.SendEntries effect) {
         Message.AppendEntries header = effect.header();
         int from = (int) (header.prev().index() - baseIndex);
         int to = (int) (effect.lastIndex() - baseIndex);
         leave(header.withEntries(new TestEntries(from < to ? log.subList(from, to) : List.of())));
-    }
-
-    @Override
-    public void advanceCommit(Effect.AdvanceCommit effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void readReady(Effect.ReadReady effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void readFailed(Effect.ReadFailed effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void changeRole(Effect.ChangeRole effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void endTransfer(Effect.EndTransfer effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void ignore(Effect.Ignore effect) {
-        tracer.onEffect(effect);
-    }
-
-    @Override
-    public void halt(Effect.Halt effect) {
-        tracer.onEffect(effect);
     }
 }
