@@ -50,8 +50,6 @@
         <module>testing/spark</module>
         <module>cli</module>
         <module>testing/fuzz</module>
-        <module>bench</module>
-        <module>bench/peers</module>
     </modules>
 
     <properties>
@@ -61,6 +59,7 @@
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <leveldbjni.version>1.8</leveldbjni.version>
+        <!-- Jackson 3 fails with the jackson-annotations 2.18 that Spring Boot 3.4 pins. -->
         <jackson.version>2.23.1</jackson.version>
         <netty.version>4.2.22.Final</netty.version>
         <!-- 1.86 needs a class that Netty 4.1 and 4.2.13 lack, and applications may pin those. -->
@@ -81,7 +80,7 @@
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.14.0</rocksdb.version>
         <kotlin.version>2.5.0</kotlin.version>
-        <jetcd.version>0.8.7</jetcd.version>
+        <jetcd.version>0.8.8</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
         <lincheck.version>3.7</lincheck.version>
@@ -635,6 +634,15 @@
                 <maven.test.skip>true</maven.test.skip>
                 <forbiddenapis.skip>true</forbiddenapis.skip>
             </properties>
+        </profile>
+
+        <!-- -Pbench: the benchmarks, which download other Raft libraries. -->
+        <profile>
+            <id>bench</id>
+            <modules>
+                <module>bench</module>
+                <module>bench/peers</module>
+            </modules>
         </profile>
 
         <!-- -Pci: the tests that the default build leaves out. -->

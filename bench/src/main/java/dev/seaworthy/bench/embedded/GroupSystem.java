@@ -48,7 +48,7 @@ public enum GroupSystem {
         Path target = Path.of(System.getProperty("seaworthy.home", "."), "bench", "peers", "target");
         if (!Files.isDirectory(target.resolve("lib"))) {
             throw new IllegalStateException(
-                    "SOFAJRaft and Ratis are missing: run ./mvnw -Dquick -Ppeers -pl bench/peers -am package");
+                    "SOFAJRaft and Ratis are missing: run ./mvnw -Dquick -Pbench,peers -pl bench/peers -am package");
         }
         return List.of(
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
