@@ -41,7 +41,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.server;
     exports dev.seaworthy.sim.server.client;
     exports dev.seaworthy.sim.server.oracle;
-    exports dev.seaworthy.sim.service;
+    exports dev.seaworthy.sim.availability;
     exports dev.seaworthy.sim.shard;
     exports dev.seaworthy.sim.shrink;
     exports dev.seaworthy.sim.story;

@@ -39,6 +39,7 @@ open module dev.seaworthy.service {
     exports dev.seaworthy.service.ops;
     exports dev.seaworthy.service.protocol;
     exports dev.seaworthy.service.range;
+    exports dev.seaworthy.service.remote;
     exports dev.seaworthy.service.repair;
     exports dev.seaworthy.service.watch;
 }

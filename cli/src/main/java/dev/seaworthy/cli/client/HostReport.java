@@ -8,7 +8,7 @@ import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostsRequest;
 import dev.seaworthy.etcd.groups.HostsResponse;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

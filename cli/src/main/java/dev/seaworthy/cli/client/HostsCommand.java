@@ -12,7 +12,7 @@ import dev.seaworthy.etcd.groups.HostRequest;
 import dev.seaworthy.etcd.groups.HostsResponse;
 import dev.seaworthy.etcd.groups.PlanRequest;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package dev.seaworthy.cli.client;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.service.KvSession;
+import dev.seaworthy.service.remote.KvSession;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

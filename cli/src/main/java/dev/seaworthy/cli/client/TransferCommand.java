@@ -15,7 +15,7 @@ import dev.seaworthy.etcd.groups.GroupTransferRequest;
 import dev.seaworthy.etcd.groups.GroupTransferResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

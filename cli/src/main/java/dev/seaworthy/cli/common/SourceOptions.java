@@ -2,7 +2,7 @@ package dev.seaworthy.cli.common;
 
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.server.repair.CatalogRecover;
 import dev.seaworthy.server.repair.GroupRecover;
 import dev.seaworthy.server.repair.HostFiles;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

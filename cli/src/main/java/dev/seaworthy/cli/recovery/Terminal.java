@@ -11,7 +11,7 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.repair.Operator;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.repair.GrpcHostConnection;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import dev.seaworthy.service.repair.GroupBackups;
 import dev.seaworthy.sim.bank.Bank;
 import dev.seaworthy.sim.bank.BankChecks;

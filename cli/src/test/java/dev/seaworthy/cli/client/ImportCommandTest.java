@@ -15,7 +15,7 @@ import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

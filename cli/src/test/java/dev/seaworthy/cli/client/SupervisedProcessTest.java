@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.service.KvSession;
+import dev.seaworthy.service.remote.KvSession;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

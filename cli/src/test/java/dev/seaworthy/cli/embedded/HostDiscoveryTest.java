@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.repair.GroupBackups;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.seaworthy.etcd.machine.ExecuteResponse;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.TableAccess;
 import java.nio.file.Path;

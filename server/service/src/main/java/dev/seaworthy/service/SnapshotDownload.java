@@ -6,6 +6,8 @@ import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import dev.seaworthy.storage.files.Directories;
 import io.grpc.Channel;
 import io.grpc.Context;

@@ -16,6 +16,7 @@ import dev.seaworthy.node.transport.ReloadedTls;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

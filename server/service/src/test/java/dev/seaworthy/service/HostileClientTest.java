@@ -19,6 +19,8 @@ import dev.seaworthy.service.net.FileDescriptors;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;

@@ -5,6 +5,7 @@ import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;

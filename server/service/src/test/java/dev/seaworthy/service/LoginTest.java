@@ -13,6 +13,7 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

@@ -26,6 +26,8 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;

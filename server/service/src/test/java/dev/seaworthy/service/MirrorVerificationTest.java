@@ -22,6 +22,7 @@ import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.authpb.Permission;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;

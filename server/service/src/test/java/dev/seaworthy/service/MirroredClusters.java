@@ -17,6 +17,7 @@ import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.MemberData;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;

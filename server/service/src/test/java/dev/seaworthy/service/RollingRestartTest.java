@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.service.remote.KvClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,6 +13,8 @@ import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;

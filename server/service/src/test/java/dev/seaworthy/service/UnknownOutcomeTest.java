@@ -15,6 +15,8 @@ import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;

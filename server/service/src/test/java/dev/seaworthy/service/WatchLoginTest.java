@@ -11,6 +11,7 @@ import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
+import dev.seaworthy.service.remote.KvClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

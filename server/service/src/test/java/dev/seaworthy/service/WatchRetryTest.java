@@ -16,6 +16,8 @@ import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvWatch;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;

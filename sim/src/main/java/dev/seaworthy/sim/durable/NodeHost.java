@@ -2,9 +2,9 @@ package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.sim.application.Callback;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.Variation;
-import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.storage.thread.SpaceBudget;
 
 /** What a simulated machine provides for its database. */

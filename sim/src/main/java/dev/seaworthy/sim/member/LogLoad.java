@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Limits;
-import dev.seaworthy.sim.service.ServiceMonitor;
+import dev.seaworthy.sim.availability.ServiceMonitor;
 import dev.seaworthy.sim.world.World;
 
 /** Knows when backpressure from a log was justified, by what its process has submitted and what is done. */

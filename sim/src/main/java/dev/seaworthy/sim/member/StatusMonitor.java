@@ -1,13 +1,13 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.sim.availability.LogCacheOracle;
+import dev.seaworthy.sim.availability.ProbeMonitor;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
-import dev.seaworthy.sim.service.LogCacheOracle;
-import dev.seaworthy.sim.service.ProbeMonitor;
-import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.IntSummaryStatistics;

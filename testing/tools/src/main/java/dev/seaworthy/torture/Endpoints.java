@@ -4,7 +4,7 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.seaworthy.etcd.groups.GroupQueryResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

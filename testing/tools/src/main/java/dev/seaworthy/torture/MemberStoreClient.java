@@ -12,7 +12,7 @@ import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.MethodDescriptor;
 
 /** The traffic's operations in etcd's protocol. */

@@ -1,6 +1,6 @@
 package dev.seaworthy.torture;
 
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.function.Supplier;
 
 /**

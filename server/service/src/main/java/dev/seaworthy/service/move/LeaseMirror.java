@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.server.recovery.Standby;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.seaworthy.service.move;
 
 import dev.seaworthy.server.recovery.Standby;
-import dev.seaworthy.service.KvClient;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClient;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

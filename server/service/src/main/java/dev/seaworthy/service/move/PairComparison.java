@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.ByteText;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

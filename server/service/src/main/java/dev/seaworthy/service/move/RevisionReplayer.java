@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.kv.ByteText;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;

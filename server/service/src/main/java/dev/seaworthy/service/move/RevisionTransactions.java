@@ -12,7 +12,7 @@ import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.service.ApiOptions;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Comparator;

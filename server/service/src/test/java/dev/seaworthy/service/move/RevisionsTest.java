@@ -13,7 +13,7 @@ import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;

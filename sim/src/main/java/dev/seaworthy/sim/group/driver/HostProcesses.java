@@ -4,14 +4,14 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.sim.availability.Processes;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.group.GroupGhost;
 import dev.seaworthy.sim.group.HostCluster;
 import dev.seaworthy.sim.group.HostProcess;
 import dev.seaworthy.sim.group.SimHost;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.service.Processes;
-import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 

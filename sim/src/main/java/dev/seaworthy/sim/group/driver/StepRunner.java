@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group.driver;
 
 import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.sim.availability.RollingRestart;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.group.GroupGhost;
 import dev.seaworthy.sim.group.HostCluster;
@@ -11,7 +12,6 @@ import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.HostStep;
-import dev.seaworthy.sim.service.RollingRestart;
 import dev.seaworthy.sim.world.World;
 import java.util.EnumSet;
 import java.util.Set;

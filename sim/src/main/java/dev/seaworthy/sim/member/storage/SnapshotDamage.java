@@ -2,9 +2,9 @@ package dev.seaworthy.sim.member.storage;
 
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.availability.DivergenceOracle;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.TimeBound;
-import dev.seaworthy.sim.service.DivergenceOracle;
 import dev.seaworthy.sim.world.World;
 
 /**

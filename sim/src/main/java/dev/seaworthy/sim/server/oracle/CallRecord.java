@@ -12,8 +12,8 @@ import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.event.Sentence;
-import dev.seaworthy.sim.service.ServiceModel;
 
 /**
  * The ghost state of one call at one member. Times are virtual nanoseconds.

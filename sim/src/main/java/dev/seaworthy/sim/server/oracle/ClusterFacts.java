@@ -5,10 +5,10 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
-import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.FaultInjector;
 import dev.seaworthy.sim.world.Machine;
 

@@ -5,10 +5,10 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.sim.availability.DivergenceOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
-import dev.seaworthy.sim.service.DivergenceOracle;
 import java.util.Arrays;
 import java.util.List;
 

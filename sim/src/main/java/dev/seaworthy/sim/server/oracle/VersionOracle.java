@@ -5,10 +5,10 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.sim.availability.ServiceModel;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.Obligation;
-import dev.seaworthy.sim.service.ServiceModel;
 import java.util.Map;
 import java.util.TreeMap;
 

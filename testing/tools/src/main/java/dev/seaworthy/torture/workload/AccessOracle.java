@@ -1,6 +1,6 @@
 package dev.seaworthy.torture.workload;
 
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Status;
 
 /** Checks the outcomes of requests against the permissions that were acknowledged before they began. */

@@ -8,7 +8,7 @@ import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
 import dev.seaworthy.etcd.AuthUserAddRequest;
 import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.Base64;
 
 /** The users of a cluster under test. Each has a role of the same name. */

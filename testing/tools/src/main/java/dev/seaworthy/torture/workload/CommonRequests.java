@@ -9,7 +9,7 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

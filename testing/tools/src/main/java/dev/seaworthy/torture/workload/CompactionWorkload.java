@@ -4,7 +4,7 @@ import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

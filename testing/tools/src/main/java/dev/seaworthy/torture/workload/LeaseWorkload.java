@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseKeepAliveRequest;
 import dev.seaworthy.etcd.LeaseKeepAliveResponse;
 import dev.seaworthy.etcd.RangeResponse;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 

@@ -9,7 +9,7 @@ import dev.seaworthy.etcd.MemberPromoteRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.MoveLeaderRequest;
 import dev.seaworthy.etcd.StatusRequest;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;

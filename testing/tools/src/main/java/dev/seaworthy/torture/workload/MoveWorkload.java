@@ -4,7 +4,7 @@ import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.ListGroupsRequest;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import dev.seaworthy.etcd.AuthRoleGrantPermissionRequest;
 import dev.seaworthy.etcd.AuthRoleRevokePermissionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.authpb.Permission;
-import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.torture.workload.AccessOracle.Result;
 import java.util.function.BooleanSupplier;
 

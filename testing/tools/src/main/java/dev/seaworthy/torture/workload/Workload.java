@@ -1,6 +1,6 @@
 package dev.seaworthy.torture.workload;
 
-import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.remote.KvClientException;
 import java.util.function.BooleanSupplier;
 
 /** One client of a workload. Used by one thread at a time. */

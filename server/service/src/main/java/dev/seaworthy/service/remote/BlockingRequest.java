@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ClientLoop;

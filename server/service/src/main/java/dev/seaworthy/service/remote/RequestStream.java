@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;

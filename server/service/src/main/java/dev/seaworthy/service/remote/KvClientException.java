@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import dev.seaworthy.client.GroupTrailers;
 import dev.seaworthy.node.transport.Diagnosis;
@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jetbrains.annotations.ApiStatus;
 
 /** A request failed or its outcome is unknown; the message explains this to people. */
-@ApiStatus.Internal
 public final class KvClientException extends RuntimeException {
     /** What is known about the request. */
     public enum Kind {

@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.service;
+package dev.seaworthy.sim.availability;
 
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.sim.oracle.HealthOracle;

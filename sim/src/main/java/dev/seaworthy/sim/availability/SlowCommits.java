@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.service;
+package dev.seaworthy.sim.availability;
 
 /** The two longest times for which the leaders of one group have waited for a commit, by their own clocks. */
 final class SlowCommits {

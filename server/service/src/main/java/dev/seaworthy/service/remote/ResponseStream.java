@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import dev.seaworthy.client.Rpc;
 import dev.seaworthy.client.StoreAttempt;

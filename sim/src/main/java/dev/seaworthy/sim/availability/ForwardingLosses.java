@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.service;
+package dev.seaworthy.sim.availability;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ClientLoop;
@@ -41,14 +41,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A blocking client for etcd's messages, which the command line uses. It fails over between members, and never repeats
  * a mutation that may have been executed. Applications use {@link dev.seaworthy.client.SeaworthyClient}, which runs on
  * the same core. Thread-safe.
  */
-@ApiStatus.Internal
 public final class KvClient implements AutoCloseable {
     private static final long SEND_SECONDS = 6;
 

@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import dev.seaworthy.client.ClientLoop;
 import dev.seaworthy.client.WatchSubscription;
@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A watch that outlives members: when one fails or loses the leader, it goes on at the next, from the event after the
  * last one, so that none is lost or comes twice. Thread-safe.
  */
-@ApiStatus.Internal
 public final class KvWatch implements AutoCloseable {
     private final CompletableFuture<Void> end;
 

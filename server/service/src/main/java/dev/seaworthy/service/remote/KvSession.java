@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.remote;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -22,7 +22,6 @@ import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A lease that is kept alive in the background, and what is held with it: locks and leaderships. All of them end when
@@ -31,7 +30,6 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>Made by {@link KvClient#session}. Thread-safe.
  */
-@ApiStatus.Internal
 public final class KvSession implements AutoCloseable {
     private final KvClient client;
     private final BlockingRequest keepAlive;
