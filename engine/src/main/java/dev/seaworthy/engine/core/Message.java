@@ -4,8 +4,6 @@ package dev.seaworthy.engine.core;
  * A message between replicas, named as in the paper (figure 2; PreVote: thesis §9.6; TimeoutNow: thesis §3.10). Every
  * message carries its sender's current term, and identifies sender and receiver by node and disk, so that a message
  * from or to a lost disk is never attributed to its replacement.
- *
- * <p>Adding a kind of message requires every {@link Handler} to handle it.
  */
 public sealed interface Message {
     /** The member that sent it. */
