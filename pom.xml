@@ -80,7 +80,7 @@
         <spotbugs.version>4.10.5</spotbugs.version>
         <rocksdb.version>11.14.0</rocksdb.version>
         <kotlin.version>2.5.0</kotlin.version>
-        <jetcd.version>0.8.8</jetcd.version>
+        <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
         <lincheck.version>3.7</lincheck.version>
