@@ -38,7 +38,7 @@ class ConformanceTest {
                 .at(150)
                 .does(new Effect.Ignore(request, Reason.LEADER_ALIVE))
                 .breaks("VoteGranted", "owes that to no leader");
-        follower().saves(2, null).breaks("VoteGranted", "without a message");
+        follower().saves(2, null).restsUntil(200).breaks("VoteGranted", "without a message");
         follower()
                 .gets(new Message.RequestVote(member(3), member(2), 2, LAST, false))
                 .saves(2, null)

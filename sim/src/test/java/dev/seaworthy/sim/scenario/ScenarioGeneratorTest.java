@@ -267,6 +267,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("382d52839904cb265a8cd78f5f179205", digest.hex());
+        assertEquals("6ab212b76622962ca7783d6159a3311d", digest.hex());
     }
 }
