@@ -65,8 +65,7 @@ final class BugSearch {
         Optional<Reproducer> previous =
                 options.keepsProperty() ? options.output().read(patch) : Optional.empty();
         ZooSearch all = patch.needsGroups() ? inGroups : inPortfolio;
-        ZooRow row =
-                hunt(build, previous.map(old -> all.expecting(old.expect())).orElse(all), simulator.with(build));
+        ZooRow row = hunt(build, previous.map(all::replacing).orElse(all), simulator.with(build));
         ZooResult found = row.found();
         if (found.isFound() && options.output() != null) {
             options.output()

@@ -3,7 +3,6 @@ package dev.seaworthy.zoo;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
-import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sweep.SweepStep;
 import dev.seaworthy.sweep.Sweeps;
@@ -21,6 +20,8 @@ public record ZooSearch(
         LongFunction<Scenario> ofSeed, Runs good, Budget budget, RunWatchdog limit, Predicate<String> wanted) {
     /** Includes one seed of the sweeps. */
     private static final int CONFIRMING_SEEDS = 50;
+
+    private static final int VARIANTS = 500;
 
     /**
      * What a hunt may spend.
@@ -50,12 +51,19 @@ public record ZooSearch(
     }
 
     /**
-     * The same search, but it skips the seeds that violate another property than that of this failure. The scenarios
-     * expect it, because a run would otherwise end at the cause of the harm.
+     * The search for a replacement of a recording. It begins with variants of the recording, and skips the runs that
+     * violate another property. The scenarios expect that failure, because a run would otherwise end at its cause.
      */
-    public ZooSearch expecting(FailureSignature failure) {
+    public ZooSearch replacing(Reproducer old) {
+        long variants = old.scenario() == null ? 0 : VARIANTS;
         return new ZooSearch(
-                nth -> ofSeed.apply(nth).expecting(failure), good, budget, limit, failure.property()::equals);
+                nth -> nth <= variants
+                        ? ScenarioVariants.of(old.scenario(), nth)
+                        : ofSeed.apply(nth - variants).expecting(old.expect()),
+                good,
+                budget,
+                limit,
+                old.expect().property()::equals);
     }
 
     /**
