@@ -45,6 +45,7 @@ final class OptionsPage {
     /** Sorted by name: the order of a class's fields is unspecified. */
     private static List<OptionSpec> options(Object command) {
         return CommandSpec.forAnnotatedObject(command).options().stream()
+                .filter(it -> !it.hidden())
                 .filter(option -> !EVERYWHERE.contains(NodeConfigKeys.keyOf(option)))
                 .sorted(Comparator.comparing(OptionSpec::longestName))
                 .toList();

@@ -124,7 +124,7 @@ class ClusterSurveyTest {
                             .build());
         }
         String text = report(0);
-        assertTrue(text.contains("commands in 2 groups") && text.contains("once all hosts are upgraded"), text);
+        assertTrue(text.contains("commands in 2 groups") && text.contains("one of the upgraded hosts leads"), text);
         assertEquals(
                 "{\"outcomes\":1,\"commands\":2,\"undecided\":1,\"groupsWithCommands\":[2,4]}",
                 json.path("serviceLogs").toString());

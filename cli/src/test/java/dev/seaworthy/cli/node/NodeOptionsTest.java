@@ -51,6 +51,9 @@ class NodeOptionsTest {
     void everyOptionHasItsOwnDescriptionAndDefault() {
         for (Object command : List.of(new NodeCommand(), new InitCommand())) {
             for (OptionSpec option : CommandSpec.forAnnotatedObject(command).options()) {
+                if (option.hidden()) {
+                    continue;
+                }
                 String meaning = OptionsPage.meaning(option);
                 assertTrue(meaning.matches("(?s)[A-Z].*[.]"), option.longestName() + ": " + meaning);
                 assertFalse(meaning.toLowerCase(java.util.Locale.ROOT).contains("default"), meaning);

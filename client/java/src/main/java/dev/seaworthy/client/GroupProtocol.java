@@ -70,12 +70,9 @@ record GroupProtocol(long groupId) implements MemberProtocol {
                 : Rpc.of(call);
     }
 
-    /** A subscription has no timeout, so it would wait forever for a group that does not exist. */
     @Override
     public MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
-        return call instanceof StoreCall.AwaitEvents || !(call instanceof StoreCall)
-                ? replyTo(call, address, status, notExecuted)
-                : StatusTable.replyTo(call, address, status, notExecuted);
+        return replyTo(call, address, status, notExecuted);
     }
 
     @Override
