@@ -94,7 +94,8 @@ final class VersionNegotiator implements ReplicaExtension {
             int version = body.readInt();
             // An upgrade may be the first command, which requires that all members store the state in the same way.
             boolean isSameKind = body.readBoolean() == isDurable();
-            boolean postponesCalls = readFlag(body) && readFlag(body);
+            boolean hasOutcomes = readFlag(body);
+boolean postponesCalls = hasOutcomes && readFlag(body);
             onReply(from, isSameKind ? new Support(version, postponesCalls) : NONE);
         }
     }
