@@ -15,8 +15,7 @@ class BomTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 
     /** What is run and not built upon. */
-    private static final List<String> NO_LIBRARIES =
-            List.of("bom", "cli", "fuzz", "bench", "peers", "spark", "tools");
+    private static final List<String> NO_LIBRARIES = List.of("bom", "cli", "fuzz", "bench", "peers", "spark", "tools");
 
     @Test
     void bomListsEveryLibraryModule() throws IOException {

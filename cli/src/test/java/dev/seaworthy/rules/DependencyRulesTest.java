@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DependencyRulesTest {
     /**
-     * What each top-level package may use of ours. A module that is not named here fails {@link #everyModuleHasDependencyRules()}.
+     * What each top-level package may use of ours. A module that is not named here fails
+     * {@link #everyModuleHasDependencyRules()}.
      */
     private static final Map<String, Set<String>> MODULES = Map.ofEntries(
             entry("bom", Set.of()),

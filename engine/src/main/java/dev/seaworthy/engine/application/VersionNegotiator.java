@@ -95,7 +95,7 @@ final class VersionNegotiator implements ReplicaExtension {
             // An upgrade may be the first command, which requires that all members store the state in the same way.
             boolean isSameKind = body.readBoolean() == isDurable();
             boolean hasOutcomes = readFlag(body);
-boolean postponesCalls = hasOutcomes && readFlag(body);
+            boolean postponesCalls = hasOutcomes && readFlag(body);
             onReply(from, isSameKind ? new Support(version, postponesCalls) : NONE);
         }
     }
