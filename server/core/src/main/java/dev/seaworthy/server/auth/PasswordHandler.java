@@ -8,7 +8,6 @@ import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.Outcome;
-import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.JobQueue;
 import dev.seaworthy.server.call.RetryPolicy;
@@ -80,7 +79,7 @@ public final class PasswordHandler {
 
     /** Adds a user. */
     public void addUser(AuthRequest.AddUser request, ActiveCall<Void> call) {
-        Consumer<String> add = hash -> write(new AuthCommand.AddUser(request.user(), hash), request, call);
+        Consumer<String> add = hash -> write(new AuthCommand.AddUser(request.user(), hash), call);
         if (request.password() == null) {
             add.accept("");
         } else {
@@ -99,10 +98,7 @@ public final class PasswordHandler {
                 hash -> ReplicaRead.barrier(server, call, () -> {
                     User user = server.view().auth().user(request.user());
                     boolean passwordless = user != null && user.passwordHash().isEmpty();
-                    write(
-                            new AuthCommand.ChangePassword(request.user(), passwordless ? "" : hash),
-                            new AuthRequest.ChangePassword(request.user(), password),
-                            call);
+                    write(new AuthCommand.ChangePassword(request.user(), passwordless ? "" : hash), call);
                 }));
     }
 
@@ -116,7 +112,7 @@ public final class PasswordHandler {
         }
     }
 
-    private void write(AuthCommand command, Request<Void> request, ActiveCall<Void> call) {
+    private void write(AuthCommand command, ActiveCall<Void> call) {
         writer.write(call, Write.of(command, call.user(), reply -> null));
     }
 }
