@@ -18,7 +18,7 @@
         <!-- SOFAJRaft's RPC library is built for Netty 4.1, and its messages for Protobuf 3. -->
         <netty.version>4.1.141.Final</netty.version>
         <protobuf.version>3.25.5</protobuf.version>
-        <ratis.version>3.3.1</ratis.version>
+        <ratis.version>3.3.0</ratis.version>
     </properties>
 
     <dependencies>

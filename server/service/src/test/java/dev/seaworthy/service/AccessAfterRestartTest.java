@@ -23,14 +23,13 @@ class AccessAfterRestartTest {
     Path home;
 
     private Servers servers;
-    private long leader;
     private long follower;
 
     @BeforeEach
     void start() throws Exception {
         servers = new Servers(home, 3, Duration.ofSeconds(20));
         follower = servers.awaitFollower();
-        leader = servers.awaitLeader();
+        servers.awaitLeader();
     }
 
     @AfterEach

@@ -17,7 +17,6 @@ import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
-import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.backup.Backup;
@@ -50,7 +49,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("e2e")
 class BackupTest {
-    private static final HostPort ANYWHERE = new HostPort("127.0.0.1", 0);
 
     @TempDir
     Path home;

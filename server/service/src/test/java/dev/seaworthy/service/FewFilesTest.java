@@ -113,7 +113,6 @@ class FewFilesTest {
             Path data = Path.of(home[0], "data");
             Member self = new Member(1, 11);
             RaftNode.format(data, 77, self, Configuration.ofVoters(List.of(self)));
-            HostPort any = HostPort.anyLoopback();
             KvServer server = KvServer.start(Servers.alone(data));
             System.out.println(server.clientAddress());
             throw new AssertionError(server.awaitHalt());

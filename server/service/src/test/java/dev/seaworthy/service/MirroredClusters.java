@@ -29,7 +29,6 @@ import java.util.Optional;
 
 /** An old cluster at revision 4, and a new one on standby that has begun with its snapshot. */
 final class MirroredClusters implements AutoCloseable {
-    private static final HostPort ANYWHERE = new HostPort("127.0.0.1", 0);
 
     final KvClient source;
     final KvClient target;

@@ -9,7 +9,6 @@ import dev.seaworthy.etcd.LeaseLeasesRequest;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("e2e")
 class TokenLifetimeTest {
-    private static final Consumer<ServerSettings> SHORT_LIVED =
-            it -> it.api = ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3));
 
     /** By then an unused token has expired, even after one extension. */
     private static final long UNUSED_NANOS = Duration.ofSeconds(8).toNanos();
@@ -33,7 +30,7 @@ class TokenLifetimeTest {
         try (Servers servers = new Servers(home, 3, Duration.ofSeconds(20))) {
             for (long node = 1; node <= 3; node++) {
                 servers.stop(node);
-                servers.start(node, SHORT_LIVED, null);
+                servers.start(node, it -> it.api = ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3)), null);
             }
             long follower = servers.awaitFollower();
             long leader = servers.awaitLeader();

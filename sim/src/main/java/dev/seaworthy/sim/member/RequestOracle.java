@@ -41,9 +41,7 @@ final class RequestOracle {
                 && reply.leaderHint() == cluster.oracles.leader();
         long tookNanos = world.now() - arrivedNanos;
         boolean served = (redirected || reply.kind() == ClientReply.Kind.ANSWERED) && tookNanos <= boundNanos();
-        if (world.judges(Check.CALL_SUCCEEDS, excuse(reply), "a replica")
-                && !served
-                && cluster.judgesCause(NOT_SERVED)) {
+        if (world.judges(Check.CALL_SUCCEEDS, excuse(), "a replica") && !served && cluster.judgesCause(NOT_SERVED)) {
             world.report(
                     NOT_SERVED,
                     "c" + request.client() + "." + request.operation() + " has ended at ",
@@ -53,7 +51,7 @@ final class RequestOracle {
         }
     }
 
-    private String excuse(ClientReply reply) {
+    private String excuse() {
         String ofCluster = cluster.service.excuseOfCall(node.id, arrivedNanos);
         ServerSpec server = world.scenario().server();
         if (ofCluster != null) {

@@ -70,9 +70,8 @@ final class ScenarioUpgrade {
                 && server.remove("relayNodes") instanceof ArrayNode nodes
                 && !nodes.isEmpty();
         for (JsonNode it : scenario.path("machines")) {
-            found |= it instanceof ObjectNode machine
-                    && machine.remove("capabilities") instanceof JsonNode bits
-                    && bits.asInt() != Capabilities.ALL;
+            JsonNode bits = it instanceof ObjectNode machine ? machine.remove("capabilities") : null;
+            found |= bits != null && bits.asInt() != Capabilities.ALL;
         }
         return found;
     }
