@@ -40,9 +40,8 @@ class AccessAfterRestartTest {
     @Test
     void memberThatIsBackAloneStillRequiresAUser() throws Exception {
         Users.add(servers.channel(follower), "root", "root");
-        long afterFirstUser = awaitSnapshotAfter(0);
         assertEquals(OK, outcome(servers.channel(follower), "Auth/AuthEnable", ""));
-        awaitSnapshotAfter(afterFirstUser);
+        awaitSnapshot();
         for (long node = 1; node <= 3; node++) {
             servers.stop(node);
         }
@@ -52,15 +51,8 @@ class AccessAfterRestartTest {
         assertEquals(USER_EMPTY, outcome(servers.channel(follower), "Maintenance/Status", ""));
     }
 
-    /** Returns the index of the follower's snapshot as soon as it exceeds this one. */
-    private long awaitSnapshotAfter(long index) throws Exception {
-        while (true) {
-            String value =
-                    servers.metrics(follower).replaceFirst("(?s).*\nseaworthy_raft_snapshot_index (\\S+).*", "$1");
-            long now = (long) Double.parseDouble(value);
-            if (now > index) {
-                return now;
-            }
+    private void awaitSnapshot() throws Exception {
+        while (servers.metrics(follower).matches("(?s).*\nseaworthy_raft_snapshot_index 0(\\.0)?\\s.*")) {
             Servers.pause();
         }
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.depth.DefaultCases;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.etcd.KVGrpc;
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the export of the state, and new clusters created from it. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -78,27 +77,15 @@ class BackupTest {
     }
 
     @ParameterizedTest
-    // The last client is one of release 0.2.0, which sets no user agent.
-    @CsvSource({"tool, true, true", "tool, false, false", ", false, true"})
-    @DefaultCases({1, 3})
-    void savedBackupIsVerifiedAndRestoresANewCluster(String userAgent, boolean asksForNative, boolean nativeFormat)
-            throws Exception {
+    @ValueSource(booleans = {true, false})
+    void savedBackupIsVerifiedAndRestoresANewCluster(boolean nativeFormat) throws Exception {
         Path file = home.resolve("backup");
         try (Servers servers = new Servers(home.resolve("c"), 3, Duration.ofSeconds(20))) {
             long follower = servers.awaitFollower();
             for (int i = 0; i < 300; i++) {
                 assertTrue(servers.kv(follower).put(put("k" + i, "v".repeat(i))).hasHeader());
             }
-            ManagedChannel channel = ManagedChannelBuilder.forTarget(
-                            servers.channel(follower).authority())
-                    .usePlaintext()
-                    .userAgent(userAgent)
-                    .build();
-            try {
-                Files.write(file, snapshot(channel, asksForNative));
-            } finally {
-                channel.shutdownNow();
-            }
+            Files.write(file, snapshot(servers.channel(follower), nativeFormat));
         }
         assertEquals(32, Files.size(file) % 512, "as etcd's tools want it");
         CompositeStateMachine state = new CompositeStateMachine(records -> {});

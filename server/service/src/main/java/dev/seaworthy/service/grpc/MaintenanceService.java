@@ -75,10 +75,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 (ServerCallStreamObserver<SnapshotResponse>) client, version, request.getNativeFormat(), latest);
         MaintenanceRequest.Capture capture =
                 new MaintenanceRequest.Capture(request.getAllowStale() || sending.isForEtcdClient());
-        GrpcCall.current().submit(capture, request.getSerializedSize(), (outcome, reserved) -> {
+        GrpcCall call = GrpcCall.current();
+        // Without that requirement, only a member without a usable state refuses for lack of a leader.
+        boolean acceptsStale = sending.isForEtcdClient() && !call.origin().requiresLeader();
+        call.submit(capture, request.getSerializedSize(), (outcome, reserved) -> {
             if (outcome instanceof Outcome.Done<MaintenanceRequest.Captured> done) {
                 sending.start(done.value(), calls.headers().at(done.revision()));
-            } else if (sending.isForEtcdClient() && outcome.cause() == Cause.NO_LEADER) {
+            } else if (acceptsStale && outcome.cause() == Cause.NO_LEADER) {
                 client.onError(EtcdErrors.NO_STATE_FOR_BACKUP.asRuntimeException());
             } else {
                 client.onError(EtcdErrors.failure(outcome));
