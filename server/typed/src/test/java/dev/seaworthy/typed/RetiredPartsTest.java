@@ -109,6 +109,28 @@ class RetiredPartsTest {
     }
 
     @Test
+    void oldCodeUsesAStateThatTheNewCodeHasBegun() throws IOException {
+        driver.machine = NEW.inMemory();
+        driver.hasOutcomes = true;
+        driver.client(Two.class).save(new Two.Contact("bob"));
+
+        deploy(OLD);
+
+        assertEquals(
+                Optional.of(new One.Contact("bob", new One.Fax(0))),
+                driver.client(One.class).save(ANN));
+        driver.client(One.class).printCoupons();
+        assertTrue(hasCoupons());
+        deploy(NEW);
+        assertEquals(
+                "ann",
+                driver.client(Two.class)
+                        .save(new Two.Contact("bob"))
+                        .orElseThrow()
+                        .name());
+    }
+
+    @Test
     void newVersionDeletesTheRowsInStepsAndKeepsTheNames() throws Exception {
         driver.hasOutcomes = true;
         driver.client(One.class).printCoupons();

@@ -112,7 +112,7 @@ public final class Schema {
         }
         int used = Math.min(clusterVersion, stored.version);
         return Stream.concat(stored.items.keySet().stream(), items.keySet().stream())
-                .filter(path -> !isWithinRetired(path))
+                .filter(path -> !isWithinRetired(path) && !stored.isWithinRetired(path))
                 .flatMap(path -> conflict(stored.items.get(path), items.get(path), used).map(path::concat).stream())
                 .findFirst();
     }
@@ -197,7 +197,10 @@ public final class Schema {
     }
 
     private static Optional<String> conflict(Item stored, Item own, int used) {
-        if (stored == null || stored.since() > used) {
+        if (stored != null && stored.isRetired() && stored.since() > used) {
+            // Newer code has stored the first schema of a cluster whose version still has this part.
+            return Optional.empty();
+        } else if (stored == null || stored.since() > used) {
             return Optional.of(" is new: mark it with @Since(" + (used + 1)
                             + "), or a table, index or topic with since, and raise @Version")
                     .filter(any -> own != null && own.since() <= used);
