@@ -131,7 +131,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     }
 
     static boolean isPartOfFolder(Path file) {
-        return file.getFileName().toString().matches("catalog|consistent|group-[0-9]+(\\.lost|\\.part)?");
+        return file.getFileName().toString().matches("catalog|consistent(\\.draft)?|group-[0-9]+(\\.lost|\\.part)?");
     }
 
     /** The groups of which a folder has a backup, in order. */

@@ -68,6 +68,7 @@ class BackupFilesTest {
     @Test
     void fileThatAKilledSaveHasLeftBelongsToItsFolder() {
         assertTrue(BackupFiles.isPartOfFolder(BackupFiles.partOf(BackupFiles.fileOf(home, 7))));
+        assertTrue(BackupFiles.isPartOfFolder(home.resolve("consistent.draft")));
     }
 
     private static void restore(Path data, Path backup, GroupReply.Failure failure) throws IOException {
