@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Users' simulations keep their tables in memory, so this one covers the state machine on LevelDB. */
 @Tag("slow")
 class ServiceOnDiskTest {
-    private final Workload workload = NamesTest.SIMULATION.checkedWorkload();
+    /** Only the machines of that simulation count the calls that succeed. */
+    private final Workload workload = NamesTest.SIMULATION.acceptingNoSuccess().checkedWorkload();
 
     private static String dump(DurableStateMachine machine) throws Exception {
         return new String(machine.query("[\"tree\",[\"\"]]".getBytes(UTF_8)), UTF_8);
