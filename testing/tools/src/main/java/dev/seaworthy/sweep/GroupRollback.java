@@ -66,6 +66,10 @@ final class GroupRollback implements Trial {
             new GroupSave(group, /* allowStale= */ false, operator)
                     .fromHosts(cluster.endpoints(), BackupFiles.partOf(backup));
             BackupFiles.verify(BackupFiles.partOf(backup), operator);
+            if (BackupFiles.isIncomplete(BackupFiles.partOf(backup))) {
+                // The command fails, so the operator repeats it. Without a fault, that is a violation.
+                throw new IOException("the backup lacks a group: " + operator.warnings);
+            }
             Directories.rename(BackupFiles.partOf(backup), backup);
             isSaved = true;
             files.faults().suspend(() -> {
@@ -77,7 +81,7 @@ final class GroupRollback implements Trial {
         new GroupRestore(null, null, /* replace= */ true)
                 .run(BackupFiles.verify(backup, operator), cluster.endpoints(), operator);
         if (operator.results.stream().anyMatch(it -> it.hosts().isEmpty())) {
-            throw new IOException(operator.warnings.toString());
+            throw new IOException(operator.results + " " + operator.warnings);
         }
     }
 
