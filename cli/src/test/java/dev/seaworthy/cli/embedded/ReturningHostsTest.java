@@ -104,7 +104,7 @@ class ReturningHostsTest {
     }
 
     @Test
-    void restoreNeedsToKnowTheReleaseOfEveryHostThatIsNotLost() throws Exception {
+    void restoreAndRecoveryWorkWhileAnotherHostIsDown() throws Exception {
         start(3);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L, 3L);
@@ -114,9 +114,7 @@ class ReturningHostsTest {
         assertEquals(2, cluster.execute(7, "add"));
 
         cluster.restart(1);
-        assertFails(2, "snapshot restore ~/backup --replace", "host 3 is down, and may run release 0.3.0");
-        assertEquals(2, cluster.read(7));
-        run("snapshot restore ~/backup --replace --lost 3").expect(0);
+        run("snapshot restore ~/backup --replace").expect(0);
         run("recover --group 8").expect(0);
         assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(8)));
     }
