@@ -149,6 +149,10 @@ class MixedReleasesTest {
                 awaitServiceLog(cluster, "commands", 3);
 
                 cluster.deploy(1, current);
+                // A leader that still replays its commands would be replaced before it can switch.
+                assertFalse(cluster.replica(1, Bookings.class, client.position())
+                        .page(0)
+                        .isEmpty());
                 cluster.transferLeadership(1);
                 awaitServiceLog(cluster, "outcomes", 3);
                 // The previous release leads again, now with outcomes.
