@@ -16,6 +16,7 @@ import dev.seaworthy.service.ServerSettings;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -254,12 +255,13 @@ class EtcdFlagsTest {
     }
 
     @Test
-    void variablesOfAnEtcdOnTheSameMachineDoNotChangeANodeWithPeers() {
+    void variablesOfAnEtcdOnTheSameMachineDoNotChangeANodeWithPeers() throws IllegalAccessException {
         NodeSettings settings = settings(Map.of("ETCD_DATA_DIR", "/other", "ETCD_AUTO_TLS", "true"), PEERS);
         ServerSettings without = settings(Map.of(), PEERS).server();
-        assertEquals(without.directory, settings.server().directory);
-        assertEquals(without.tls, settings.server().tls);
-        assertEquals(without.clientEndpoints, settings.server().clientEndpoints);
+        for (Field field : ServerSettings.class.getDeclaredFields()) {
+            field.setAccessible(true);
+            assertEquals(field.get(without), field.get(settings.server()), field.getName());
+        }
         assertEquals(List.of("ETCD_AUTO_TLS, ETCD_DATA_DIR"), ignored(settings));
     }
 
