@@ -88,6 +88,9 @@ record ShardOracle<S>(
             saved.add(application.unwrap().apply(machine).state());
         }
         checkAlways(saved, "in a backup of all groups");
+        if (application.mustRegroup()) {
+            new InferenceOracle(cluster.world, definition).check(saved, otherGroups);
+        }
         long epochMillis = saved.stream().mapToLong(State::epochMillis).max().orElseThrow();
         Regrouping regrouping =
                 new Regrouping(SortedPairs.inMemory(), saved.size(), new KeyRouter(otherGroups), epochMillis);

@@ -18,7 +18,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param unwrap finds the service's own state machine in one of the subject
  * @param callers the names of the clients, in turn; none if they are anonymous
  * @param handlers by outbox. One without a handler only records its messages
- * @param mustRegroup whether every backup must allow another number of groups
+ * @param mustRegroup whether every backup must allow another number of groups, and show its own by its keys
  */
 @ApiStatus.Internal
 public record ShardedApplication<S>(

@@ -2,6 +2,7 @@ package dev.seaworthy.typed.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.Transaction;
 import dev.seaworthy.typed.codec.Decoder;
@@ -29,6 +30,11 @@ public record ServiceStates(Definition definition, List<State> states) {
         return state.rows().get(Shard.KEY) != null;
     }
 
+    /** The state as release 0.6.0 has stored it, without the number of groups. */
+    public static State withoutShard(State state) {
+        return state.with(state.rows().with(Shard.KEY, state.rows().get(Shard.KEY), null));
+    }
+
     /** Reads a group as a query does. */
     public Transaction open(long groupId) {
         return transactionOf(groupId);
@@ -37,6 +43,17 @@ public record ServiceStates(Definition definition, List<State> states) {
     private OpenTransaction transactionOf(long groupId) {
         State state = groupId <= states.size() ? states.get((int) groupId - 1) : State.EMPTY;
         return new OpenTransaction(definition, state, null, CallControl.NONE);
+    }
+
+    /** Whether a router finds every row of the service's tables. */
+    public boolean isRoutedBy(KeyRouter router) {
+        return groupIds()
+                .allMatch(id -> definition.tables().stream()
+                        .allMatch(table -> Stream.generate(states.get((int) (id - 1))
+                                        .rows()
+                                        .scan(table.prefix, Rows.endOf(table.prefix), false)::next)
+                                .takeWhile(Objects::nonNull)
+                                .allMatch(row -> router.groupOf(table.routingKeyOf(row.getKey())) == id)));
     }
 
     private Stream<Long> groupIds() {

@@ -68,6 +68,7 @@ public final class HostRun implements Cluster {
             }
         }
         steps.plans.start();
+        new ClusterChoiceOracle(cluster).run();
         healed.inspect();
         checkPeriodically(new ProbeMonitor(
                 world, new HostProcesses(world, cluster), cluster.spec.hosts().stalledNanos()));
