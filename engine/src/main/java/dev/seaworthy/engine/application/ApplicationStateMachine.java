@@ -16,7 +16,6 @@ import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.engine.machine.LeaderStamp;
 import dev.seaworthy.engine.session.Digested;
-import dev.seaworthy.engine.session.DigestingOutput;
 import dev.seaworthy.engine.session.RetainedAnswers;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionLoader;
@@ -55,13 +54,8 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
     private final SessionedStateMachine sessions;
     private final int supportedVersion;
     private ApplicationView view = ApplicationView.INITIAL;
-    private int commandVersion;
-
     /** That of the last command; null if it had none. */
     private LeaderStamp stamp;
-
-    /** The outcome that the sessions may let through; null at other times. */
-    private ApplicationCommand.Outcome outcome;
 
     private long schemaIndex;
 
@@ -76,8 +70,7 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
     public ApplicationStateMachine(StateMachine inner, ApplicationLimits limits) {
         this.inner = inner;
         this.limits = limits;
-        sessions = new SessionedStateMachine(
-                inner instanceof InMemoryStateMachine ? new WithContext() : inner, limits.sessions());
+        sessions = new SessionedStateMachine(inner, limits.sessions());
         supportedVersion = inner instanceof InMemoryStateMachine handler ? handler.version() : 1;
         if (supportedVersion < 1) {
             throw new IllegalArgumentException(
@@ -96,13 +89,13 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         }
         ApplicationCommand command = ApplicationCommand.decode(stamped.command());
         if (command instanceof ApplicationCommand.Submit submit) {
-            commandVersion = submit.version();
-            if (commandVersion > view.version()) {
+            if (submit.version() > view.version()) {
                 return sessions.apply(index, timeNanos, NOTHING);
             }
             return view.hasOutcomes() && submit.execute() != null
                     ? applyWithoutOutcome(index, timeNanos, submit.execute())
-                    : sessions.apply(index, timeNanos, submit.sessionCommand());
+                    : sessions.apply(
+                            index, timeNanos, submit.sessionCommand(), own -> execute(index, timeNanos, submit, own));
         } else if (command instanceof ApplicationCommand.Outcome evaluated) {
             return view.hasOutcomes() ? apply(index, timeNanos, evaluated) : sessions.apply(index, timeNanos, NOTHING);
         }
@@ -119,6 +112,21 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
             restartEvents(index);
         }
         return NOTHING;
+    }
+
+    private byte[] execute(long index, long timeNanos, ApplicationCommand.Submit submit, byte[] command) {
+        if (!(inner instanceof InMemoryStateMachine handler)) {
+            return inner.apply(index, timeNanos, command);
+        }
+        EntryContext context = new EntryContext(
+                new EntryContext.Entry(index, timeNanos, submit.version(), stamp, evaluator() != null), view, limits);
+        try {
+            byte[] result = handler.apply(context, command);
+            close(context);
+            return result;
+        } catch (Exception e) {
+            throw unchecked(e);
+        }
     }
 
     private void restartEvents(long index) {
@@ -143,15 +151,11 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
 
     private byte[] apply(long index, long timeNanos, ApplicationCommand.Outcome entry) {
         boolean continuesChain = entry.base() == view.outcomes().lastId();
-        commandVersion = 1;
         if (entry.execute() != null) {
-            if (!continuesChain) {
-                return applyWithoutOutcome(index, timeNanos, entry.execute());
-            }
-            outcome = entry;
-            byte[] result = sessions.apply(index, timeNanos, entry.execute().encode());
-            outcome = null;
-            return result;
+            return continuesChain
+                    ? sessions.apply(
+                            index, timeNanos, entry.execute().encode(), _ -> applyOutcome(index, timeNanos, entry))
+                    : applyWithoutOutcome(index, timeNanos, entry.execute());
         }
         sessions.advance(index, timeNanos);
         if (!continuesChain || !entry.isPart() && !isDue(entry.timerId(), timeNanos)) {
@@ -390,49 +394,5 @@ public final class ApplicationStateMachine implements HostedApplication, Increme
         return view.isInitial()
                 ? rest
                 : StateDigest.of(new Digest(rest.high(), rest.low()).add(Encodable.toBytes(view)));
-    }
-
-    /** Gives a context to each command that the sessions let through. */
-    private final class WithContext implements StateMachine, Digested {
-        @Override
-        public StateDigest digest() {
-            return DigestingOutput.digestOf(inner);
-        }
-
-        @Override
-        public byte[] apply(long index, long timeNanos, byte[] command) {
-            if (outcome != null) {
-                return applyOutcome(index, timeNanos, outcome);
-            }
-            EntryContext context = new EntryContext(
-                    new EntryContext.Entry(index, timeNanos, commandVersion, stamp, evaluator() != null), view, limits);
-            try {
-                byte[] result = ((CommandHandler) inner).apply(context, command);
-                close(context);
-                return result;
-            } catch (Exception e) {
-                throw unchecked(e);
-            }
-        }
-
-        @Override
-        public byte[] query(byte[] query) {
-            return inner.query(query);
-        }
-
-        @Override
-        public SnapshotView snapshot() {
-            return inner.snapshot();
-        }
-
-        @Override
-        public void restore(InputStream in) throws IOException {
-            inner.restore(in);
-        }
-
-        @Override
-        public boolean sharesArrays() {
-            return inner.sharesArrays();
-        }
     }
 }

@@ -30,6 +30,7 @@ import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.engine.wire.FrameCodec;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -389,8 +390,9 @@ final class Group implements Transport {
         }
         turns.onTurn();
         ReplicaOptions options = options();
-        List<ReplicaExtension> extensions = DigestChecker.addTo(
-                application.extensions(), DigestChecker.of(DigestSource.of(ports.stateMachine()), host.digests));
+        List<ReplicaExtension> extensions = new ArrayList<>(DigestChecker.addTo(
+                application.extensions(), DigestChecker.of(DigestSource.of(ports.stateMachine()), host.digests)));
+        extensions.add(host.ports.observer().monitorCalls(id));
         Replica opened;
         try {
             opened = new Replica(options, ports, stored.restored(), extensions);

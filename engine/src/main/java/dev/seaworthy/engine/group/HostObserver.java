@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.engine.host.StateMachineMonitor;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Observes a host, for logs, listeners and oracles. Called on the host's thread. Not part of the supported API. */
@@ -21,6 +22,11 @@ public interface HostObserver {
     /** Follows {@link #onOpening} if the replica's data is usable. Returns the observer of its turns. */
     default TurnObserver observeTurns(ReplicaId id) {
         return TurnObserver.NONE;
+    }
+
+    /** Returns a new monitor of the calls that a replica makes to its state machine. */
+    default StateMachineMonitor monitorCalls(ReplicaId id) {
+        return StateMachineMonitor.NONE;
     }
 
     /** A replica has been opened, and is about to start. It may be inspected, but not called. */

@@ -3,15 +3,19 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.StateMachineMonitor.Call;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Applies committed entries to the state machine in log order, captures snapshots and restores them. Not thread safe.
@@ -21,6 +25,7 @@ final class Applier {
     private final IncrementalWork work;
     private final ExternalState external;
     private final ApplyListener listener;
+    private final StateMachineMonitor monitor;
     private final SnapshotSchedule schedule;
     private long appliedIndex;
     private long steps;
@@ -70,6 +75,7 @@ final class Applier {
         this.ports = ports;
         external = ReplicaExtension.find(extensions, ExternalState.class).orElse(ExternalState.NONE);
         listener = ReplicaExtension.find(extensions, ApplyListener.class).orElse(ApplyListener.NONE);
+        monitor = ReplicaExtension.find(extensions, StateMachineMonitor.class).orElse(StateMachineMonitor.NONE);
         work = IncrementalWork.of(ports.stateMachine());
         schedule = new SnapshotSchedule(options);
         StateMachine stateMachine = ports.stateMachine();
@@ -92,6 +98,25 @@ final class Applier {
 
     ExternalState external() {
         return external;
+    }
+
+    /** Answers a query from the state machine in memory. An error that leaves the JVM usable fails only the query. */
+    ReadOutcome query(byte[] query) {
+        monitor.onBegin();
+        try {
+            byte[] answer = DefensiveCopies.query(ports.stateMachine(), query);
+            return new ReadOutcome.Answered(
+                    appliedIndex,
+                    Objects.requireNonNull(answer, "the answer is null; answer with an empty array instead"));
+        } catch (OutOfMemoryError e) {
+            throw e;
+        } catch (Exception | Error e) {
+            // A halt would meet this node, and then each one that the client asks next.
+            monitor.onQueryFailed(query, e);
+            return new ReadOutcome.Failed(Reason.QUERY_FAILED, HardState.NOBODY);
+        } finally {
+            monitor.onEnd(Call.QUERY, 0);
+        }
     }
 
     /** Grows with every entry, step of an entry, and snapshot that the state machine has taken. */
@@ -196,6 +221,7 @@ final class Applier {
                         + ports.stateMachine().lastApplied();
             }
         } catch (IOException | RuntimeException e) {
+            monitor.onRestoreFailed(e);
             return "the snapshot of entry " + snapshot.last().index() + " cannot be restored: " + e;
         }
         appliedIndex = snapshot.last().index();
@@ -219,8 +245,12 @@ final class Applier {
         steps++;
         boolean isCommand = entry.kind() == EntryKind.COMMAND;
         byte[] result = null;
+        StateMachineMonitor timing = isCommand ? monitor : StateMachineMonitor.NONE;
+        Call call = Call.APPLY;
+        timing.onBegin();
         try {
             if (isCommand && !work.prepare(entry.index(), entry.timeNanos(), entry.payload())) {
+                call = Call.PREPARE;
                 return null;
             }
             listener.beforeApply(entry);
@@ -229,7 +259,10 @@ final class Applier {
             }
             listener.afterApply(entry, result);
         } catch (Exception e) { // other languages throw checked exceptions without declaring them
+            timing.onCommandFailed(entry.index(), entry.payload(), e);
             return "the state machine failed at entry " + entry.index() + " of term " + entry.term() + ": " + e;
+        } finally {
+            timing.onEnd(call, entry.index());
         }
         if (isCommand && result == null) {
             return "the state machine answered entry " + entry.index() + " of term " + entry.term()
@@ -277,10 +310,14 @@ final class Applier {
         if (saving == null && appliedTerm > 0 && isSnapshotDue()) {
             EntryId last = new EntryId(appliedTerm, appliedIndex);
             SnapshotView view;
+            monitor.onBegin();
             try {
-                view = ports.stateMachine().snapshot();
+                view = monitor.observe(ports.stateMachine().snapshot());
             } catch (RuntimeException e) {
+                monitor.onCaptureFailed(e);
                 return "the state machine's state after entry " + last + " could not be captured: " + e;
+            } finally {
+                monitor.onEnd(Call.CAPTURE, 0);
             }
             saving = last;
             rewrites = false;

@@ -12,7 +12,6 @@ import java.util.Iterator;
 final class ApplyLoop {
 
     private final ReplicaOptions options;
-    private final StateMachine stateMachine;
     private final RaftCore core;
     private final LogCache log;
     private final Applier applier;
@@ -24,10 +23,9 @@ final class ApplyLoop {
     /** Since when the next entry has waited for the external state; {@link Long#MAX_VALUE} if it does not. */
     private long preparingSinceNanos = Long.MAX_VALUE;
 
-    ApplyLoop(ReplicaOptions options, Ports ports, RaftCore core, EffectRunner.Parts parts) {
+    ApplyLoop(ReplicaOptions options, RaftCore core, EffectRunner.Parts parts) {
         this.options = options;
         this.core = core;
-        stateMachine = ports.stateMachine();
         log = parts.log();
         applier = parts.applier();
         waiting = parts.waiting();
@@ -95,7 +93,7 @@ final class ApplyLoop {
     /** Answers the requests that the applied entries decide, and prepares the entries for the next run. */
     void finishRun(WorkBudget budget, long now) {
         if (!applier.isLoading()) {
-            waiting.reads().serve(applier.appliedIndex(), stateMachine, applier.external(), budget);
+            waiting.reads().serve(applier, budget);
         }
         waiting.onApplied(applier.appliedIndex());
         if (applier.isLoading() || blockedSinceNanos() <= now - timeoutNanos()) {

@@ -128,7 +128,8 @@ final class PendingReads {
      * time.
      */
     @SuppressWarnings("ReferenceEquality") // a user's empty query equals the barrier, but is not that array
-    void serve(long appliedIndex, StateMachine stateMachine, ExternalState external, WorkBudget budget) {
+    void serve(Applier applier, WorkBudget budget) {
+        long appliedIndex = applier.appliedIndex();
         while (!unapplied.isEmpty() && unapplied.peek().number() <= appliedIndex) {
             ready.addAll(unapplied.remove().reads());
         }
@@ -139,8 +140,8 @@ final class PendingReads {
             Read read = ready.remove();
             if (read.query() == BARRIER) {
                 read.listener().onOutcome(new ReadOutcome.Answered(appliedIndex, BARRIER));
-            } else if (!external.query(read.query(), read.listener())) {
-                answer(read, appliedIndex, stateMachine);
+            } else if (!applier.external().query(read.query(), read.listener())) {
+                answer(read, applier);
             }
         }
     }
@@ -162,20 +163,16 @@ final class PendingReads {
         }
     }
 
-    private static void answer(Read read, long appliedIndex, StateMachine stateMachine) {
-        byte[] result;
+    private static void answer(Read read, Applier applier) {
+        ReadOutcome outcome;
         try {
-            result = DefensiveCopies.query(stateMachine, read.query());
-        } catch (Exception | StackOverflowError e) {
-            // A failed query has changed nothing, so the replica need not halt.
-            fail(List.of(read), Reason.QUERY_FAILED, HardState.NOBODY);
-            return;
-        } catch (Error e) {
+            outcome = applier.query(read.query());
+        } catch (OutOfMemoryError e) {
             // The runtime halts the replica, which no longer knows of this read.
             fail(List.of(read), Reason.HALTED, HardState.NOBODY);
             throw e;
         }
-        read.listener().onOutcome(new ReadOutcome.Answered(appliedIndex, result));
+        read.listener().onOutcome(outcome);
     }
 
     private static void fail(List<Read> reads, Reason reason, long leaderId) {

@@ -121,7 +121,7 @@ public final class Replica {
         changes = new RequestedChanges(core, ports.observer(), waiting.changes(), states);
         parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
-        applyLoop = new ApplyLoop(options, ports, core, parts);
+        applyLoop = new ApplyLoop(options, core, parts);
         inputs = new InputHandler(this, ports, options.core().limits(), effects, parts);
         host = new ExtensionHost(this, ports, options.core().limits(), parts);
         waiting.snapshots().onDurable(snapshot == null ? 0 : snapshot.last().index());

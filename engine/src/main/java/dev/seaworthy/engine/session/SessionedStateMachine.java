@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * Executes every command of a client at most once on an inner state machine, however often the log holds it, and
@@ -63,6 +64,15 @@ public final class SessionedStateMachine implements StateMachine, Digested {
      */
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
+        return apply(index, timeNanos, command, own -> inner.apply(index, timeNanos, own));
+    }
+
+    /**
+     * The same for a caller that executes commands on the inner state machine itself. Not part of the supported API.
+     *
+     * @param executor gets a client's command if it is new, and returns its result
+     */
+    public byte[] apply(long index, long timeNanos, byte[] command, UnaryOperator<byte[]> executor) {
         advance(index, timeNanos);
         SessionCommand decoded;
         try {
@@ -70,7 +80,7 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         } catch (IllegalArgumentException e) {
             return SessionReply.of(Status.MALFORMED).encode();
         }
-        return carryOut(decoded).encode();
+        return carryOut(decoded, executor).encode();
     }
 
     /** Moves to an entry, and expires the sessions that are due at its cluster time. {@link #apply} includes this. */
@@ -82,9 +92,9 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         table.expire(timeNanos);
     }
 
-    private SessionReply carryOut(SessionCommand command) {
+    private SessionReply carryOut(SessionCommand command, UnaryOperator<byte[]> executor) {
         if (command instanceof Execute execute) {
-            return execute(execute);
+            return execute(execute, executor);
         }
         if (command instanceof Open open) {
             table.open(lastApplied, timeNanos);
@@ -98,7 +108,7 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         return SessionReply.of(closed ? Status.CLOSED : Status.EXPIRED);
     }
 
-    private SessionReply execute(Execute execute) {
+    private SessionReply execute(Execute execute, UnaryOperator<byte[]> executor) {
         Session session = table.touch(execute.clientId(), lastApplied, timeNanos, execute.firstUnanswered());
         if (session == null) {
             return SessionReply.of(Status.EXPIRED);
@@ -118,8 +128,7 @@ public final class SessionedStateMachine implements StateMachine, Digested {
                     + " already: behind sessions, it must start empty and not persist its state by itself");
         }
         // The decoded command is a copy already.
-        byte[] given = Objects.requireNonNull(
-                inner.apply(lastApplied, timeNanos, execute.command()), "a state machine's result");
+        byte[] given = Objects.requireNonNull(executor.apply(execute.command()), "a state machine's result");
         byte[] result = DefensiveCopies.answer(inner, given);
         table.storeAnswer(session, execute.sequence(), result);
         return SessionReply.answered(Status.APPLIED, result);

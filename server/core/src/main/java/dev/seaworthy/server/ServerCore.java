@@ -119,7 +119,7 @@ public final class ServerCore implements ReplicaService {
 
     /** The state machine for the replica. */
     public StateMachine stateMachine() {
-        return store;
+        return store.stateMachine();
     }
 
     /** The {@link Capabilities} that the replica has to announce, besides those of the engine. */

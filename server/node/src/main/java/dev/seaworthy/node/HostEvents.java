@@ -8,7 +8,9 @@ import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.StateMachineMonitor;
 import dev.seaworthy.node.runtime.CallbackExecutor;
+import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.node.transport.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +28,17 @@ final class HostEvents implements HostObserver {
     private final CallbackExecutor callbacks;
     private final PeerNetwork transport;
     private final Map<Long, Long> leaders = new ConcurrentHashMap<>();
+    private final long slowCallNanos;
+
+    /** All groups share one rate limit. */
+    private final Complaints warnings = StateMachineLog.newWarnings();
+
     private volatile NodeHalt halt;
 
-    HostEvents(Member self, HostListener listener, CallbackExecutor callbacks, PeerNetwork transport) {
-        this.self = self;
-        this.listener = listener;
+    HostEvents(RaftHostBuilder wanted, CallbackExecutor callbacks, PeerNetwork transport) {
+        self = wanted.member;
+        listener = wanted.listener;
+        slowCallNanos = wanted.options.limits().heartbeatNanos();
         this.callbacks = callbacks;
         this.transport = transport;
     }
@@ -63,8 +71,16 @@ final class HostEvents implements HostObserver {
                     stored.verdict(),
                     stored.evidence());
         }
-        return new ConditionLog(
-                "host " + self.nodeId() + ", group " + stored.id().groupId());
+        return new ConditionLog(nameOf(stored.id()));
+    }
+
+    @Override
+    public StateMachineMonitor monitorCalls(ReplicaId id) {
+        return new StateMachineLog(nameOf(id), slowCallNanos, warnings, _ -> {});
+    }
+
+    private String nameOf(ReplicaId id) {
+        return "host " + self.nodeId() + ", group " + id.groupId();
     }
 
     @Override

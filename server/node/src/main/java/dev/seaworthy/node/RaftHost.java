@@ -113,12 +113,8 @@ public final class RaftHost implements AutoCloseable {
         try {
             opened = listen(wanted);
             transport = opened;
-            events = new HostEvents(self, wanted.listener, runtime.callbacks(), transport);
-            applications = new LoggedApplications(
-                    self.nodeId(),
-                    wanted.applications.apply(this::execute),
-                    wanted.options.limits().heartbeatNanos(),
-                    LoggedStateMachine.newWarnings());
+            events = new HostEvents(wanted, runtime.callbacks(), transport);
+            applications = wanted.applications.apply(this::execute);
             HostPorts ports = new HostPorts(disk.storage(), opened.bundles(), applications, events);
             driver = new HostDriver(
                     new GroupHost(self, new SecureRandom().nextLong(), wanted.options, wanted.digests, ports), events);

@@ -15,6 +15,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
+import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.TransferOutcome;
@@ -32,6 +33,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -190,12 +192,16 @@ public final class RaftNode implements AutoCloseable {
         captures = requests(wanted, reason -> null, () -> null);
         snapshots = requests(wanted, reason -> OptionalLong.empty(), OptionalLong::empty);
         stateMachine = wanted.stateMachine;
-        StateMachine logged = new LoggedStateMachine(
+        List<ReplicaExtension> extensions = new ArrayList<>(
+                wanted.service == null
+                        ? DigestChecker.addTo(
+                                List.of(), DigestChecker.of(DigestSource.of(stateMachine), wanted.digests))
+                        : channel.service().extensions());
+        extensions.add(new StateMachineLog(
                 "node " + self.nodeId(),
-                stateMachine,
                 wanted.limits().heartbeatNanos(),
-                LoggedStateMachine.newWarnings(),
-                wanted.applyObserver);
+                StateMachineLog.newWarnings(),
+                wanted.applyObserver));
         CoreOptions core = new CoreOptions(
                 self,
                 wanted.limits(),
@@ -206,12 +212,9 @@ public final class RaftNode implements AutoCloseable {
                 wanted.internalLimits);
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
-                new Ports(disk.log(), disk.snapshots(), transport, BackgroundRestore.ifAllowed(logged), observer),
+                new Ports(disk.log(), disk.snapshots(), transport, BackgroundRestore.ifAllowed(stateMachine), observer),
                 disk.takeRestored(),
-                wanted.service == null
-                        ? DigestChecker.addTo(
-                                List.of(), DigestChecker.of(DigestSource.of(stateMachine), wanted.digests))
-                        : channel.service().extensions());
+                extensions);
         channel.attach(inbox, runtime.callbacks());
         links.onConfiguration(replica.core().configuration());
         driver = new ReplicaDriver(replica, channel.service(), transport, observer, turns, wanted.leaseClock == null);

@@ -38,7 +38,7 @@ class StateMachineMistakesTest {
     @TempDir
     Path home;
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(LoggedStateMachine.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(StateMachineLog.class);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private Cluster cluster;
 

@@ -46,10 +46,35 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     private final Consumer<MemberDirectory> changed;
     private final Application application;
     private final StoreLimits limits;
+    private Driver driver = new Driver() {};
     private KvStateMachine store;
     private volatile MemberDirectory directory = MemberDirectory.NONE;
     private long lastApplied;
     private long timeNanos;
+
+    /** The server that runs this state machine on its replica. It follows the changes, and paces the slow work. */
+    public interface Driver {
+        /** A step of a command has ended. */
+        default void onStep(boolean isLast) {}
+
+        default void onApplied(byte[] command, byte[] result) {}
+
+        /** Whether a step of the cleanup may run now. */
+        default boolean allowsCleanup() {
+            return true;
+        }
+
+        /** Such a step has left more to do. */
+        default void onCleanupStep() {}
+
+        /** See {@link SnapshotLoader#freeMemory}. */
+        default boolean freeMemory(boolean saving) {
+            return true;
+        }
+
+        /** A snapshot has replaced the state. */
+        default void onRestored() {}
+    }
 
     /**
      * Creates an empty store without member records. The state of the application is kept as it is, but commands for it
@@ -80,6 +105,11 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         application = new Application(machine);
     }
 
+    /** Sets the only driver. */
+    public void driveWith(Driver server) {
+        driver = server;
+    }
+
     /** Puts a store without a log in the place of the current one. Used to begin a cluster with it. */
     public void replaceStore(KvStateMachine initial) {
         store = initial;
@@ -87,27 +117,34 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
 
     @Override
     public boolean prepare(long index, long now, byte[] command) {
-        return APPLICATION.matches(command) || MemberCodec.isMeant(command) || store.prepare(index, now, command);
+        boolean isLast =
+                APPLICATION.matches(command) || MemberCodec.isMeant(command) || store.prepare(index, now, command);
+        driver.onStep(isLast);
+        return isLast;
     }
 
     @Override
     public boolean needsCleanup() {
-        return store.needsCleanup();
+        return driver.allowsCleanup() && store.needsCleanup();
     }
 
     @Override
     public void cleanUp() {
         store.cleanUp();
+        if (store.needsCleanup()) {
+            driver.onCleanupStep();
+        }
     }
 
     @Override
     public byte[] apply(long index, long now, byte[] command) {
         lastApplied = index;
         timeNanos = now;
-        if (APPLICATION.matches(command)) {
-            return application.machine().apply(index, now, APPLICATION.remove(command));
-        }
-        return MemberCodec.isMeant(command) ? change(command) : store.apply(index, now, command);
+        byte[] result = APPLICATION.matches(command)
+                ? application.machine().apply(index, now, APPLICATION.remove(command))
+                : MemberCodec.isMeant(command) ? change(command) : store.apply(index, now, command);
+        driver.onApplied(command, result);
+        return result;
     }
 
     /** Marks a query, or a command of a session, as one for the application. */
@@ -231,7 +268,17 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
 
     @Override
     public SnapshotLoader snapshotLoader() {
-        return this::load;
+        return new SnapshotLoader() {
+            @Override
+            public boolean freeMemory(boolean saving) {
+                return driver.freeMemory(saving);
+            }
+
+            @Override
+            public Installer load(InputStream in) throws IOException {
+                return CompositeStateMachine.this.load(in);
+            }
+        };
     }
 
     private SnapshotLoader.Installer load(InputStream stream) throws IOException {
@@ -243,6 +290,7 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         return () -> {
             ofApplication.install(); // first: if it refuses, nothing has changed yet
             install(loaded);
+            driver.onRestored();
         };
     }
 

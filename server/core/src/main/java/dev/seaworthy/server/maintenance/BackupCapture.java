@@ -47,7 +47,7 @@ final class BackupCapture {
         ServedStore store = server.store();
         return new Captured(
                 server.replica().lastApplied(),
-                store.snapshot(),
+                store.stateMachine().snapshot(),
                 store.view(),
                 store.hasApplication() || store.hasApplicationState(),
                 NewClusterMarker.isIn(store.directory()),

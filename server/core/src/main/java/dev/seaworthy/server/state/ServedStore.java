@@ -2,9 +2,6 @@ package dev.seaworthy.server.state;
 
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.engine.host.IncrementalWork;
-import dev.seaworthy.engine.host.SnapshotLoader;
-import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
@@ -13,15 +10,13 @@ import dev.seaworthy.server.call.ApplyClock;
 import dev.seaworthy.server.call.Timers;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerProbe;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 
 /**
  * The replica's state machine as the core sees it: the store, the member records and the application, with an estimate
  * of the cluster time and the capabilities that its state requires. Only {@link #requiredCapabilities} is thread-safe.
  */
-public final class ServedStore implements StateMachine, IncrementalWork {
+public final class ServedStore implements CompositeStateMachine.Driver {
     /** Learns what the replica applies. */
     public interface Listener {
         /** A command was applied. */
@@ -49,13 +44,14 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     private boolean cleanupPaused;
     private int backups;
 
-    /** Wraps a state machine, which nothing else may change from now on. */
+    /** Follows a state machine, which nothing else may change from now on. */
     public ServedStore(CompositeStateMachine machine, Timers timers, ServerObserver observer) {
         this.machine = machine;
         this.timers = timers;
         applyClock = new ApplyClock(timers);
         this.observer = observer;
         view = machine.store().view();
+        machine.driveWith(this);
     }
 
     /** Called when the core starts, possibly after a snapshot was restored. */
@@ -136,79 +132,53 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     }
 
     @Override
-    public boolean prepare(long index, long timeNanos, byte[] command) {
-        boolean complete = machine.prepare(index, timeNanos, command);
-        applyClock.onStep(complete);
-        if (!complete) {
+    public void onStep(boolean isLast) {
+        applyClock.onStep(isLast);
+        if (!isLast) {
             observer.onProbe(ServerProbe.COMMAND_NEEDS_ANOTHER_STEP);
         }
-        return complete;
     }
 
     @Override
-    public boolean needsCleanup() {
-        return !cleanupPaused && machine.needsCleanup();
+    public boolean allowsCleanup() {
+        return !cleanupPaused;
     }
 
     @Override
-    public void cleanUp() {
-        machine.cleanUp();
-        if (machine.needsCleanup()) {
-            cleanupPaused = true;
-            timers.scheduleAfter(CLEANUP_PAUSE_NANOS, () -> cleanupPaused = false);
-        }
+    public void onCleanupStep() {
+        cleanupPaused = true;
+        timers.scheduleAfter(CLEANUP_PAUSE_NANOS, () -> cleanupPaused = false);
     }
 
     @Override
-    public byte[] apply(long index, long timeNanos, byte[] command) {
+    public void onApplied(byte[] command, byte[] result) {
         boolean hadAuth = view.auth().enabled();
-        byte[] result = machine.apply(index, timeNanos, command);
         publish();
         snapshotWanted |= view.auth().enabled() != hadAuth;
         for (Listener listener : listeners) {
             listener.onApplied(command, result);
         }
-        return result;
     }
 
     @Override
-    public void restore(InputStream in) throws IOException {
-        machine.restore(in);
-        afterRestore();
+    public boolean freeMemory(boolean saving) {
+        applyClock.onStep(true);
+        if (view.hasPairs()) {
+            // Backups end when they see this view.
+            StoreView before = view;
+            machine.store().unloadPairs();
+            view = machine.store().view();
+            observer.onStoreChanged(before, view);
+        }
+        if (saving || backups > 0) {
+            observer.onProbe(ServerProbe.SNAPSHOT_LOAD_WAITS_FOR_MEMORY);
+            return false;
+        }
+        return true;
     }
 
     @Override
-    public SnapshotLoader snapshotLoader() {
-        return new SnapshotLoader() {
-            @Override
-            public boolean freeMemory(boolean saving) {
-                applyClock.onStep(true);
-                if (view.hasPairs()) {
-                    // Backups end when they see this view.
-                    StoreView before = view;
-                    machine.store().unloadPairs();
-                    view = machine.store().view();
-                    observer.onStoreChanged(before, view);
-                }
-                if (saving || backups > 0) {
-                    observer.onProbe(ServerProbe.SNAPSHOT_LOAD_WAITS_FOR_MEMORY);
-                    return false;
-                }
-                return true;
-            }
-
-            @Override
-            public SnapshotLoader.Installer load(InputStream in) throws IOException {
-                SnapshotLoader.Installer installer = machine.snapshotLoader().load(in);
-                return () -> {
-                    installer.install();
-                    afterRestore();
-                };
-            }
-        };
-    }
-
-    private void afterRestore() {
+    public void onRestored() {
         // Better now than at the next command, when a majority may have been restarted without the application.
         machine.requireApplicationIfUsed();
 
@@ -234,23 +204,8 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         return durable || !application().view().isInitial() ? capabilities : Capabilities.NONE;
     }
 
-    @Override
-    public byte[] query(byte[] query) {
-        return machine.query(query);
-    }
-
-    @Override
-    public SnapshotView snapshot() {
-        return machine.snapshot();
-    }
-
-    @Override
-    public long lastApplied() {
-        return machine.lastApplied();
-    }
-
-    @Override
-    public boolean sharesArrays() {
-        return machine.sharesArrays();
+    /** The state machine for the replica. */
+    public StateMachine stateMachine() {
+        return machine;
     }
 }
