@@ -38,7 +38,7 @@ class SimulatedStatusTest {
             // Only a subscription fails in that way.
             if (failure != GroupReply.Failure.EVENTS_UNAVAILABLE) {
                 assertEquals(
-                        GroupProtocol.replyTo(new MemberCall.Open(), "host", status, failed.notExecuted()), simulated);
+                        protocol.replyToFailed(new MemberCall.Open(), "host", status, failed.notExecuted()), simulated);
                 assertEquals(
                         protocol.replyToFailed(new StoreCall.Unary("call"), "host", status, failed.notExecuted()),
                         simulated);

@@ -18,6 +18,7 @@ import dev.seaworthy.etcd.MemberPromoteRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
 import java.io.PrintWriter;
@@ -43,10 +44,6 @@ import picocli.CommandLine.Spec;
 public final class MemberCommand implements Runnable {
     private static final String ROW = "%6s %-10s %-8s %-28s %s%n";
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** How a cluster says that a learner does not keep pace yet. */
-    private static final String NOT_READY = "in sync with leader";
-    /** How it says that another member listens there. */
-    private static final String ADDRESS_TAKEN = "Peer URLs already exists";
 
     @Spec
     private CommandSpec spec;
@@ -121,8 +118,7 @@ public final class MemberCommand implements Runnable {
         try {
             return client.callMutating(ClusterGrpc.getMemberAddMethod(), request);
         } catch (KvClientException e) {
-            if (e.kind() == KvClientException.Kind.REFUSED
-                    && String.valueOf(e.getMessage()).contains(ADDRESS_TAKEN)) {
+            if (e.is(Cause.PEER_URL_EXISTS)) {
                 throw new BadInputException(
                         "another member already has the address " + peer
                                 + "; see 'seaworthy member list'. If that member's disk is lost, remove it first with "
@@ -213,9 +209,7 @@ public final class MemberCommand implements Runnable {
                 return client.callMutating(ClusterGrpc.getMemberPromoteMethod(), request)
                         .getMembersList();
             } catch (KvClientException e) {
-                boolean early = e.kind() == KvClientException.Kind.REFUSED
-                        && String.valueOf(e.getMessage()).contains(NOT_READY);
-                if (!early || System.nanoTime() > deadline) {
+                if (!e.is(Cause.LEARNER_NOT_READY) || System.nanoTime() > deadline) {
                     throw e;
                 }
             }

@@ -6,7 +6,6 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
 import dev.seaworthy.cli.common.Json;
-import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.Member;
@@ -18,6 +17,7 @@ import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.Status;
@@ -132,7 +132,7 @@ public final class StatusCommand implements Callable<Integer> {
             }
         } catch (KvClientException e) {
             boolean wrongGroup = group.isGiven() && e.kind() == KvClientException.Kind.REFUSED;
-            if (wrongGroup || e.getMessage().equals(LoginInterceptor.USER_EMPTY.getDescription())) {
+            if (wrongGroup || e.is(Cause.NOT_AUTHENTICATED)) {
                 // The member is reachable, and nothing is known to be wrong with it.
                 throw e;
             }

@@ -7,6 +7,8 @@ import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
@@ -33,6 +35,9 @@ public final class ClientOptions {
     public static final String EXIT_CODES =
             "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
                     + "member can be reached, or none leads.";
+
+    /** The end of the line about a call that needs a user. */
+    public static final String LOG_IN = ": the cluster wants users to log in; set SEAWORTHY_USER=NAME:PASSWORD";
 
     /**
      * It logs members that cannot be reached with stack traces; the command says so in a line. Kept from collection.
@@ -157,7 +162,7 @@ public final class ClientOptions {
                 throw e;
             }
             err().println(command.commandLine().getCommandSpec().qualifiedName() + ": "
-                    + TerminalEscaper.inMessages().text(e.getMessage()) + hint(e.getMessage()));
+                    + TerminalEscaper.inMessages().text(e.getMessage()) + remedyFor(e));
             return exitCode(e.kind());
         } catch (IOException e) {
             throw new BadInputException(e.getMessage(), e);
@@ -188,14 +193,12 @@ public final class ClientOptions {
         }
     }
 
-    /** The remedy for a failure with this message, as the end of its line; empty if there is none. */
-    public static String hint(String message) {
-        if (message.contains("this method of the service is not there")) {
+    /** The end of the line about a failure; empty if its message says all. */
+    private static String remedyFor(KvClientException failure) {
+        if (failure.is(UnimplementedMethods.REFUSAL)) {
             return ": the server may run an earlier release; upgrade it";
         }
-        return message.contains(LoginInterceptor.USER_EMPTY.getDescription())
-                ? ": the cluster wants users to log in; set SEAWORTHY_USER=NAME:PASSWORD"
-                : "";
+        return failure.is(Cause.NOT_AUTHENTICATED) ? LOG_IN : "";
     }
 
     private static int exitCode(KvClientException.Kind kind) {

@@ -6,6 +6,7 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.KeyRouter;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineHandle;
+import dev.seaworthy.service.application.JsonAnswer;
 import dev.seaworthy.service.application.JsonCaller;
 import dev.seaworthy.typed.codec.Fields;
 import dev.seaworthy.typed.codec.Json;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** A service in a running cluster. Its methods throw {@link ServiceFailure}. */
 final class RunningService implements ServiceReading {
@@ -99,18 +101,20 @@ final class RunningService implements ServiceReading {
 
     /** Calls a method of either kind. The arguments are those of {@link Json#of}. */
     Json call(String method, String key, List<?> arguments) {
-        return ServiceFailure.resultOf(caller.call(method, Json.of(arguments).text(), key));
+        return resultOf(caller.call(method, Json.of(arguments).text(), key));
     }
 
     Json query(String method, Object... arguments) {
-        return ServiceFailure.resultOf(
-                caller.query(method, Json.of(List.of(arguments)).text()));
+        return resultOf(caller.query(method, Json.of(List.of(arguments)).text()));
     }
 
     /** Executes a command when the cluster has this version. */
     void execute(int version, String method, Object... arguments) {
-        ServiceFailure.resultOf(
-                caller.execute(method, Json.of(List.of(arguments)).text(), null, version));
+        resultOf(caller.execute(method, Json.of(List.of(arguments)).text(), null, version));
+    }
+
+    Json resultOf(CompletableFuture<JsonAnswer> call) {
+        return ServiceFailure.resultOf(call, hosts != null);
     }
 
     @Override

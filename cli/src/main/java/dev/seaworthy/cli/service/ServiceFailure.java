@@ -2,6 +2,7 @@ package dev.seaworthy.cli.service;
 
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.service.application.JsonAnswer;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.codec.Json;
@@ -20,26 +21,21 @@ final class ServiceFailure extends RuntimeException {
     }
 
     /** Waits for the result of a call. */
-    static Json resultOf(CompletableFuture<JsonAnswer> call) {
+    static Json resultOf(CompletableFuture<JsonAnswer> call, boolean isForHosts) {
         JsonAnswer answer = call.join();
         if (answer.isOk()) {
             return new Json(answer.content());
         }
-        String message =
-                answer.kind() == JsonAnswer.Kind.REJECTED ? answer.error() + ": " + answer.message() : answer.message();
-        throw new ServiceFailure(exitCodeOf(answer.kind()), inOperatorsWords(message) + ClientOptions.hint(message));
-    }
-
-    /** The client library writes for programmers. */
-    private static String inOperatorsWords(String message) {
-        if (message.contains("this is a GroupServer")) {
-            return "these are hosts of many groups: name the service's group with --group ID";
-        } else if (message.contains("is no GroupServer")) {
-            return "these are the members of a single group: omit --group";
-        }
-        return message.replaceFirst(
-                "^(\\S+): io exception: .*Connection refused.*",
-                "no server answers at --endpoints; the last one, $1, has refused the connection");
+        String message = switch (answer.kind()) {
+            case REJECTED -> answer.error() + ": " + answer.message();
+            case UNAUTHENTICATED -> answer.message() + ClientOptions.LOG_IN;
+            case OTHER_SERVER ->
+                isForHosts
+                        ? "these are the members of a single group: omit --group"
+                        : "these are hosts of many groups: name the service's group with --group ID";
+            default -> answer.message();
+        };
+        throw new ServiceFailure(exitCodeOf(answer.kind()), message);
     }
 
     private static int exitCodeOf(JsonAnswer.Kind kind) {
@@ -51,14 +47,22 @@ final class ServiceFailure extends RuntimeException {
         };
     }
 
-    /** The result of a client's own request. */
+    /** The result of a client's own request to hosts. */
     static <T> T await(CompletableFuture<T> request) {
-        var _ = resultOf(request.handle((_, failure) -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            return cause instanceof CallFailedException e
-                    ? JsonAnswer.Kind.valueOf(e.kind().name()).because(e.getMessage())
-                    : cause == null ? JsonAnswer.Kind.OK.because("") : JsonAnswer.ofFailure(cause);
-        }));
+        var _ = resultOf(request.handle((_, failure) -> answerTo(failure)), /* isForHosts= */ true);
         return request.join();
+    }
+
+    private static JsonAnswer answerTo(Throwable failure) {
+        return switch (failure) {
+            case null -> JsonAnswer.Kind.OK.because("");
+            case CompletionException e -> answerTo(e.getCause());
+            case CallFailedException e
+            when e.getCause() instanceof StateMachineException handle && e.kind() == handle.kind() ->
+                JsonAnswer.ofFailure(handle).kind().because(e.getMessage());
+            case CallFailedException e ->
+                JsonAnswer.Kind.valueOf(e.kind().name()).because(e.getMessage());
+            default -> JsonAnswer.ofFailure(failure);
+        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.RefusalCause;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientStreamTracer;
@@ -22,6 +23,10 @@ public final class ExecutionTracker {
     /** Set by a member that refuses a request and certainly has not executed it and never will. */
     public static final Metadata.Key<String> NOT_EXECUTED =
             Metadata.Key.of("seaworthy-not-executed", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** The name of a {@link RefusalCause} that no status code of gRPC or error of etcd stands for. */
+    private static final Metadata.Key<String> CAUSE =
+            Metadata.Key.of("seaworthy-cause", Metadata.ASCII_STRING_MARSHALLER);
 
     /** What etcd says of a request that exceeds the member's limit. */
     public static final Status TOO_LARGE = Status.INVALID_ARGUMENT.withDescription("etcdserver: request is too large");
@@ -86,5 +91,22 @@ public final class ExecutionTracker {
         Metadata trailers = new Metadata();
         trailers.put(NOT_EXECUTED, "true");
         return status.asRuntimeException(trailers);
+    }
+
+    /** The same for a request above the server's limit. */
+    public static StatusRuntimeException tooLarge(Status status) {
+        return status.asRuntimeException(withCause(notExecuted(status).getTrailers(), RefusalCause.TOO_LARGE));
+    }
+
+    /** Adds the cause of a refusal to its trailers, and returns those. */
+    public static Metadata withCause(Metadata trailers, RefusalCause cause) {
+        trailers.put(CAUSE, cause.name());
+        return trailers;
+    }
+
+    /** Whether the trailers of a failure name this cause. */
+    static boolean hasCause(Throwable failure, RefusalCause cause) {
+        Metadata trailers = Status.trailersFromThrowable(failure);
+        return trailers != null && cause.name().equals(trailers.get(CAUSE));
     }
 }

@@ -49,7 +49,8 @@ record GroupProtocol(long groupId) implements MemberProtocol {
         return new Response(new MemberReply.Answered(response.getResult().toByteArray()), response.getLeader());
     }
 
-    static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
+    @Override
+    public MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
         return FINAL.contains(status.getCode())
                 ? new MemberReply.Refused(
                         status.getCode() == Status.Code.NOT_FOUND ? RefusalCause.NO_SUCH_GROUP : RefusalCause.OTHER,
@@ -68,11 +69,6 @@ record GroupProtocol(long groupId) implements MemberProtocol {
                                 .setRequest(request)
                                 .build())
                 : Rpc.of(call);
-    }
-
-    @Override
-    public MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
-        return replyTo(call, address, status, notExecuted);
     }
 
     @Override

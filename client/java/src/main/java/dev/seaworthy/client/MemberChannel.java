@@ -144,7 +144,7 @@ public final class MemberChannel {
                 return rpc.decode().apply(this, response);
             }
             Status status = Status.fromThrowable(failure);
-            String excess = excessOf(status, rpc.request());
+            String excess = excessOf(failure, rpc.request());
             if (excess != null) {
                 return new Response(new MemberReply.Refused(RefusalCause.TOO_LARGE, address + ": " + excess), 0);
             }
@@ -157,11 +157,12 @@ public final class MemberChannel {
     }
 
     /** The words for a refusal of the request's size; null for any other failure. */
-    private static String excessOf(Status status, Object request) {
+    private static String excessOf(Throwable failure, Object request) {
+        Status status = Status.fromThrowable(failure);
         int bytes = request instanceof Message message ? message.getSerializedSize() : 0;
         String description = String.valueOf(status.getDescription());
         return switch (status.getCode()) {
-            case INVALID_ARGUMENT -> bytes > StateMachineClient.REQUEST_BYTES_MAX ? description : null;
+            case INVALID_ARGUMENT -> ExecutionTracker.hasCause(failure, RefusalCause.TOO_LARGE) ? description : null;
             // The port has refused to read it. gRPC has the same words for a response, so the size must match.
             case RESOURCE_EXHAUSTED ->
                 description.matches(".*exceeds maximum size \\d+: " + bytes)

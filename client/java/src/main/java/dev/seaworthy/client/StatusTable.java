@@ -3,12 +3,17 @@ package dev.seaworthy.client;
 import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RefusalCause;
 import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.net.ConnectException;
 import java.util.Objects;
 import java.util.Set;
 
-/** Maps the status of a failed gRPC call to its {@link FailureKind}. */
+/**
+ * Maps the status of a failed gRPC call to its {@link FailureKind} and its cause. etcd's protocol identifies an error
+ * by its text, so this is where texts become codes.
+ */
 final class StatusTable {
     /** What any member would refuse in the same way, whatever the call. */
     private static final Set<Status.Code> PERMANENT = Set.of(
@@ -32,7 +37,19 @@ final class StatusTable {
 
     /** @param notExecuted whether the attempt was certainly not executed */
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
-        return classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
+        MemberReply reply = classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
+        return reply instanceof MemberReply.Refused refused
+                ? new MemberReply.Refused(causeOf(status), refused.reason())
+                : reply;
+    }
+
+    private static RefusalCause causeOf(Status status) {
+        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return RefusalCause.OTHER_SERVER;
+        }
+        return Objects.equals(LoginInterceptor.USER_EMPTY.getDescription(), status.getDescription())
+                ? RefusalCause.NO_USER
+                : RefusalCause.OTHER;
     }
 
     static FailureKind classify(Status status) {
@@ -56,6 +73,8 @@ final class StatusTable {
     private static String describe(Status status) {
         if (status.getCause() instanceof NotSslRecordException) {
             return "this client uses TLS, and the member does not";
+        } else if (status.getCause() instanceof ConnectException failure) {
+            return "no server answers there: " + failure.getMessage();
         }
         String description = Objects.requireNonNullElse(status.getDescription(), "");
         // Further lines are gRPC's inner state.

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The exact lines of a trace, because people search for them and programs parse them. */
+/** The exact lines of a trace, which the stories of the core record. */
 class TraceEventTest {
     private static final Member ONE = new Member(1, 0xab);
     private static final Member TWO = new Member(2, 2);
@@ -38,18 +38,6 @@ class TraceEventTest {
     void valuesWithSpacesOrQuotesAreQuoted() {
         TraceEvent halt = told(new Effect.Halt(HaltCode.STORAGE_FAILED, "the disk said \"no\""));
         assertEquals("halt code=STORAGE_FAILED evidence=\"the disk said \\\"no\\\"\"", halt.text());
-        assertEquals(
-                "{\"event\":\"halt\",\"code\":\"STORAGE_FAILED\",\"evidence\":\"the disk said \\\"no\\\"\"}",
-                halt.json());
-    }
-
-    @Test
-    void numbersAndBooleansKeepTheirTypesInJson() {
-        Message message = new Message.PreVoteReply(TWO, ONE, 3, true);
-        assertEquals(
-                "{\"event\":\"send\",\"message\":\"PreVoteReply\",\"from\":\"2/2\",\"to\":\"1/ab\",\"term\":3,"
-                        + "\"granted\":true,\"after-io\":4}",
-                told(new Effect.Send(message, 4)).json());
     }
 
     private static TraceEvent told(Effect effect) {

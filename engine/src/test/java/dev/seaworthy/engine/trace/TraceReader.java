@@ -3,7 +3,7 @@ package dev.seaworthy.engine.trace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses lines of a trace, as text or JSON, strictly in the format that {@link TraceEvent} describes. */
+/** Parses lines of a trace, strictly in the format that {@link TraceEvent} describes. */
 final class TraceReader {
     private final String line;
     private int at;
@@ -24,45 +24,6 @@ final class TraceReader {
             fields.add(new TraceEvent.Field(key, in.peek() == '"' ? in.string() : in.plain()));
         }
         return new TraceEvent(name, fields);
-    }
-
-    /** Parses the JSON form. Numbers and booleans keep their types. */
-    static TraceEvent json(String line) {
-        TraceReader in = new TraceReader(line);
-        in.expect('{');
-        if (!in.string().equals("event")) {
-            throw new IllegalArgumentException("the name comes first: " + line);
-        }
-        in.expect(':');
-        String name = in.string();
-        List<TraceEvent.Field> fields = new ArrayList<>();
-        while (in.peek() == ',') {
-            in.expect(',');
-            String key = in.string();
-            in.expect(':');
-            fields.add(new TraceEvent.Field(key, in.value()));
-        }
-        in.expect('}');
-        if (in.at != line.length()) {
-            throw new IllegalArgumentException("more than one object: " + line);
-        }
-        return new TraceEvent(name, fields);
-    }
-
-    private Object value() {
-        if (peek() == '"') {
-            return string();
-        }
-        int from = at;
-        while (peek() != ',' && peek() != '}') {
-            at++;
-        }
-        String word = line.substring(from, at);
-        return switch (word) {
-            case "true" -> Boolean.TRUE;
-            case "false" -> Boolean.FALSE;
-            default -> Long.valueOf(word);
-        };
     }
 
     /** Reads a value without quotes. */

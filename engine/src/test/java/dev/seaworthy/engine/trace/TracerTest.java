@@ -46,13 +46,6 @@ class TracerTest {
     }
 
     @Test
-    void everyEventIsReadBackFromItsJson() {
-        for (TraceEvent event : everything()) {
-            assertEquals(event, TraceReader.json(event.json()), event.json());
-        }
-    }
-
-    @Test
     void everyKindOfMessageAndEffectIsTraced() {
         TreeSet<String> messages = new TreeSet<>();
         messages().forEach(message -> messages.add(message.getClass().getSimpleName()));
@@ -92,9 +85,7 @@ class TracerTest {
     void anyEvidenceIsReadBackFromOneLine(@ForAll String evidence) {
         TraceEvent halt = told(new Effect.Halt(HaltCode.STORAGE_FAILED, evidence));
         assertEquals(halt, TraceReader.text(halt.text()));
-        assertEquals(halt, TraceReader.json(halt.json()));
         assertTrue(halt.text().chars().allMatch(c -> c >= ' '), "on one line");
-        assertTrue(halt.json().chars().allMatch(c -> c >= ' '), "on one line");
     }
 
     private static TraceEvent inWords(TraceEvent event) {

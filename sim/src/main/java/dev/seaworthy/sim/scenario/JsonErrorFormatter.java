@@ -55,7 +55,7 @@ final class JsonErrorFormatter {
      * The position of the field or element that the error is about. The parser itself often detects the error later, at
      * the end of the enclosing object.
      */
-    static JsonLocation place(JsonProcessingException exception, String json, JsonMapper mapper) {
+    static JsonLocation place(JsonProcessingException exception, byte[] json, JsonMapper mapper) {
         if (!(exception instanceof JsonMappingException mapping)
                 || exception.getOriginalMessage().startsWith(TRAILING)) {
             return exception.getLocation();

@@ -24,6 +24,7 @@ import dev.seaworthy.kv.mvcc.StoreLimits;
 import dev.seaworthy.server.port.CompactionPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +43,6 @@ import java.util.function.Consumer;
  * <p>Thread-safe.
  */
 public final class ScenarioJson {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .annotationIntrospector(new Strictness())
@@ -144,7 +144,8 @@ public final class ScenarioJson {
 
     /** The same, and passes a sentence to {@code changes} if the scenario cannot keep its meaning. */
     public static Scenario read(String text, String source, Consumer<String> changes) {
-        String json = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        // From bytes, the parser skips a byte order mark.
+        byte[] json = text.getBytes(StandardCharsets.UTF_8);
         try {
             int format = format(json, source);
             if (!(MAPPER.readTree(json) instanceof ObjectNode tree)) {
@@ -201,7 +202,7 @@ public final class ScenarioJson {
      * Finds the format version before the scenario is parsed, because scenarios of other versions have other fields.
      * Text without a version is treated as the newest format.
      */
-    private static int format(String json, String source) throws IOException {
+    private static int format(byte[] json, String source) throws IOException {
         try (JsonParser parser = MAPPER.createParser(json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return Scenario.FORMAT;

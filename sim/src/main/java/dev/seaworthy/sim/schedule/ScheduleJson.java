@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -64,7 +66,7 @@ public final class ScheduleJson {
      * @throws IllegalArgumentException if the text is not a schedule; the message names the line, field or move
      */
     public static ClusterSchedule read(String text) {
-        JsonNode root = tree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+        JsonNode root = tree(text);
         field(root, "schedule", "format " + FORMAT, format -> format.isInt() && format.intValue() == FORMAT);
         root.fieldNames().forEachRemaining(name -> {
             if (!FIELDS.contains(name)) {
@@ -88,11 +90,13 @@ public final class ScheduleJson {
 
     private static JsonNode tree(String text) {
         try {
-            return MAPPER.readTree(text);
+            return MAPPER.readTree(text.getBytes(StandardCharsets.UTF_8));
         } catch (JsonProcessingException e) {
             String where =
                     e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
             throw new IllegalArgumentException("malformed JSON or a repeated field" + where, e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("this is no text: " + e.getMessage(), e);
         }
     }
 

@@ -6,12 +6,19 @@ import dev.seaworthy.storage.StoreException;
 public final class RefusalException extends StoreException {
     private static final long serialVersionUID = 1L;
 
+    private final String why;
     private final transient Remedy remedy;
 
     /** @param why without a final period */
     public RefusalException(String why, Remedy remedy) {
         super(why + ". " + remedy.text());
+        this.why = why;
         this.remedy = remedy;
+    }
+
+    /** The message without the remedy. */
+    public String why() {
+        return why;
     }
 
     /** Null after deserialization. */

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 public record JsonAnswer(Kind kind, String error, String content) {
     private static final Pattern HEAD = Pattern.compile("\\[\\d+,\"([^\"]+)\",");
 
-    /** The words of a replica that lacks a built-in method, or the options of a request. */
+    /**
+     * Release 0.6.0 has no code for this. The words of a replica that lacks a built-in method, or the options of a
+     * request.
+     */
     private static final Pattern TOO_OLD =
             Pattern.compile("\"the request (has the unknown (query|command) \\$|must be an array of a method).*");
 
@@ -46,6 +49,8 @@ public record JsonAnswer(Kind kind, String error, String content) {
         /** A bug of the rules, or a limit. */
         FAILED("CallFailed", 500),
         UNSUPPORTED("NotSupported", 501),
+        /** The call was for members and has reached a host, or the reverse. A gateway never does that. */
+        OTHER_SERVER("NotSupported", 501),
         /** The cluster will not take the call as it is, for example with a full disk. */
         REFUSED("Refused", 503),
         UNAVAILABLE("Unavailable", 503),
@@ -121,6 +126,8 @@ public record JsonAnswer(Kind kind, String error, String content) {
                     switch (InProcessClient.causeOf(ofHandle)) {
                         case TOO_LARGE -> Kind.TOO_LARGE;
                         case NO_SUCH_GROUP -> Kind.NOT_FOUND;
+                        case OTHER_SERVER -> Kind.OTHER_SERVER;
+                        case NO_USER -> Kind.UNAUTHENTICATED;
                         case OTHER -> Kind.REFUSED;
                     };
             };

@@ -47,6 +47,7 @@ import dev.seaworthy.etcd.machine.ExecuteResponse;
 import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
@@ -121,7 +122,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         long groupId = request.getGroup();
         QueryRequest inner = request.getRequest();
         if (inner.getMinIndex() != 0) {
-            calls.reject(client, "a host takes no min_index: omit it, and read linearizably");
+            calls.reject(client, RefusalCause.OTHER, "a host takes no min_index: omit it, and read linearizably");
             return;
         }
         Principal caller = CallerNames.current();

@@ -11,12 +11,14 @@ import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.retry.RefusalCause;
 import dev.seaworthy.server.api.ServiceLog;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupResponseBudget;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.HostMembership;
 import dev.seaworthy.service.ops.HostMetrics;
+import dev.seaworthy.service.protocol.ApplicationMessages;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -166,7 +168,10 @@ public final class HostCalls {
         try {
             return Optional.of(parser.get());
         } catch (IllegalArgumentException e) {
-            reject(client, e.getMessage());
+            reject(
+                    client,
+                    e instanceof ApplicationMessages.TooLargeException ? RefusalCause.TOO_LARGE : RefusalCause.OTHER,
+                    e.getMessage());
             return Optional.empty();
         }
     }
@@ -191,9 +196,11 @@ public final class HostCalls {
     }
 
     /** Refuses a malformed request. */
-    void reject(StreamObserver<?> client, String message) {
+    void reject(StreamObserver<?> client, RefusalCause cause, String message) {
         metrics.recordReply(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message));
-        client.onError(Status.INVALID_ARGUMENT.withDescription(message).asRuntimeException(trailers(true, 0)));
+        client.onError(Status.INVALID_ARGUMENT
+                .withDescription(message)
+                .asRuntimeException(ExecutionTracker.withCause(trailers(true, 0), cause)));
     }
 
     /** Runs a call whose reply is not a single response. The future completes on a thread that must not block. */

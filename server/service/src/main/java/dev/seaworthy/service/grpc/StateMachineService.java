@@ -96,7 +96,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         try {
             return ApplicationMessages.bounded(bytes, requestBytesMax);
         } catch (IllegalArgumentException e) {
-            throw ExecutionTracker.notExecuted(EtcdErrors.TOO_LARGE.withDescription(
+            throw ExecutionTracker.tooLarge(EtcdErrors.TOO_LARGE.withDescription(
                     EtcdErrors.TOO_LARGE.getDescription() + ": " + e.getMessage()));
         }
     }

@@ -18,7 +18,8 @@ public final class UnimplementedMethods extends HandlerRegistry {
     private static final Set<String> SERVICES =
             Set.of("etcdserverpb.Auth", "etcdserverpb.Maintenance", "etcdserverpb.KV", "etcdserverpb.Cluster");
 
-    private static final Status REFUSAL =
+    /** For a method of a service that the server offers. */
+    public static final Status REFUSAL =
             Status.UNIMPLEMENTED.withDescription("seaworthy: this method of the service is not there");
 
     private static final Status NO_STORE = Status.UNIMPLEMENTED.withDescription(

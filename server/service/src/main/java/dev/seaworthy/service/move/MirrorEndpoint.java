@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.LeaseTimeToLiveRequest;
 import dev.seaworthy.etcd.LeaseTimeToLiveResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
 import io.grpc.MethodDescriptor;
@@ -108,7 +109,7 @@ record MirrorEndpoint(KvClient client, Consumer<String> waiting) {
             var _ = call(method, request);
             return true;
         } catch (KvClientException refused) {
-            if (!refused.getMessage().endsWith("required revision has been compacted")) {
+            if (!refused.is(Cause.COMPACTED)) {
                 throw refused;
             }
             return false;

@@ -11,9 +11,9 @@ import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.remote.KvClientException;
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -159,11 +159,10 @@ final class RevisionTransactions {
 
     /** The option of a node, with the least value, that a failure of this request points to; empty if there is none. */
     static Optional<String> exceededLimit(TxnRequest request, KvClientException failure) {
-        String reason = String.valueOf(Status.fromThrowable(failure).getDescription());
-        if (reason.startsWith("etcdserver: request is too large")) {
+        if (failure.is(Cause.REQUEST_TOO_LARGE)) {
             return Optional.of("--max-request-bytes " + request.getSerializedSize());
         }
-        return reason.startsWith("etcdserver: too many operations")
+        return failure.is(Cause.TOO_MANY_OPERATIONS)
                 ? Optional.of("--max-txn-ops " + request.getSuccessCount())
                 : Optional.empty();
     }

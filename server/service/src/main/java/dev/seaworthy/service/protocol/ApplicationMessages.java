@@ -19,15 +19,20 @@ import java.util.concurrent.TimeUnit;
 public final class ApplicationMessages {
     private ApplicationMessages() {}
 
-    /**
-     * The bytes of a command or query.
-     *
-     * @throws IllegalArgumentException if they exceed the limit
-     */
+    /** A command or query exceeds the limit. */
+    public static final class TooLargeException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        TooLargeException(int bytes, int bytesMax) {
+            super("a request has at most " + bytesMax + " bytes, not " + bytes
+                    + ": send less, or raise maxRequestBytes on all servers");
+        }
+    }
+
+    /** The bytes of a command or query. Throws {@link TooLargeException} if they exceed the limit. */
     public static byte[] bounded(ByteString bytes, int bytesMax) {
         if (bytes.size() > bytesMax) {
-            throw new IllegalArgumentException("a request has at most " + bytesMax + " bytes, not " + bytes.size()
-                    + ": send less, or raise maxRequestBytes on all servers");
+            throw new TooLargeException(bytes.size(), bytesMax);
         }
         return bytes.toByteArray();
     }

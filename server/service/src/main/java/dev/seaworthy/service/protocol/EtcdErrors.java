@@ -70,9 +70,12 @@ public final class EtcdErrors {
 
     /** The failure that a client receives for an outcome that is no success. */
     public static StatusRuntimeException failure(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Rejected<?> rejected
-                ? ExecutionTracker.notExecuted(of(rejected.cause(), rejected.nodeId()))
-                : of(outcome.cause(), 0).asRuntimeException();
+        if (outcome instanceof Outcome.Rejected<?>(Cause cause, long nodeId)) {
+            return cause == Cause.REQUEST_TOO_LARGE
+                    ? ExecutionTracker.tooLarge(TOO_LARGE)
+                    : ExecutionTracker.notExecuted(of(cause, nodeId));
+        }
+        return of(outcome.cause(), 0).asRuntimeException();
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.seaworthy.service.remote;
 import dev.seaworthy.client.GroupTrailers;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.service.protocol.EtcdErrors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.UnknownHostException;
@@ -131,5 +133,17 @@ public final class KvClientException extends RuntimeException {
     /** What is known about the request. */
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether a member, or an etcd, has refused the request for this cause. */
+    public boolean is(Cause cause) {
+        return is(EtcdErrors.of(cause, 0));
+    }
+
+    /** Whether it has answered with this error. In etcd's protocol, the text is a part of an error's identity. */
+    public boolean is(Status error) {
+        Status actual = Status.fromThrowable(this);
+        return actual.getCode() == error.getCode()
+                && String.valueOf(actual.getDescription()).startsWith(error.getDescription());
     }
 }

@@ -51,7 +51,7 @@ public record ServiceReader(Convertible service, ScratchFolder scratch, BackupPr
             return HostDirectory.isOfHost(source) ? readHost(source, group) : readMember(source, group);
         } catch (RefusalException e) {
             if (e.remedy() instanceof Remedy.Accept loss) {
-                throw damaged(source, e.getMessage().replace(". " + loss.text(), ""), loss.option);
+                throw damaged(source, e.why(), loss.option);
             }
             throw e;
         }

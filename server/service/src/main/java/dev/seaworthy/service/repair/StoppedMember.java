@@ -7,6 +7,7 @@ import dev.seaworthy.engine.durable.Convertible;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.StateConverter;
 import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.IncompatibleStateException;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.repair.LogReplay;
@@ -166,7 +167,9 @@ public final class StoppedMember implements AutoCloseable {
         try {
             withoutRules(service, new StateDirectory(folder), machine -> save(machine, file));
         } catch (StoreException e) {
-            if (e instanceof RefusalException || e.getMessage().contains("--state-machine")) {
+            if (e instanceof RefusalException
+                    || e.getCause() instanceof IncompatibleStateException
+                    || e.getCause() != null && e.getCause().getCause() instanceof IncompatibleStateException) {
                 throw e;
             }
             throw new StoreException(

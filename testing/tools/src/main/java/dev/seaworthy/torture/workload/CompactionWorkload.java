@@ -4,6 +4,7 @@ import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.service.remote.KvClientException;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class CompactionWorkload implements Workload {
                     KVGrpc.getCompactMethod(),
                     CompactionRequest.newBuilder().setRevision(revision).build());
         } catch (KvClientException e) {
-            if (!repeated || !isCompacted(e)) {
+            if (!repeated || !e.is(Cause.COMPACTED)) {
                 throw e;
             }
         }
@@ -65,15 +66,10 @@ final class CompactionWorkload implements Workload {
         try {
             return Optional.of(cluster.range(all).getKvsList());
         } catch (KvClientException e) {
-            if (isCompacted(e)) {
+            if (e.is(Cause.COMPACTED)) {
                 return Optional.empty();
             }
             throw e;
         }
-    }
-
-    private static boolean isCompacted(KvClientException failure) {
-        return failure.kind() == KvClientException.Kind.REFUSED
-                && failure.getMessage().contains("has been compacted");
     }
 }

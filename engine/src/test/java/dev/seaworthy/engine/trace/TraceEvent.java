@@ -4,19 +4,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An event of a replica: a name and fields in a fixed order.
  *
  * <p>The text form is {@code name key=value key=value}. A value that is empty or contains a space, a control character,
- * a quote, an equals sign or a backslash is written as a JSON string. The JSON form is one object whose first member is
- * {@code "event"}; numbers and booleans are written as such, everything else as a string.
+ * a quote, an equals sign or a backslash is written as a JSON string.
  *
  * @param name what happened, in lower case with hyphens
  * @param fields the details of the event
  */
-@ApiStatus.Internal
 public record TraceEvent(String name, List<Field> fields) {
     /** A key and its value. */
     public record Field(String key, Object value) {}
@@ -35,18 +32,6 @@ public record TraceEvent(String name, List<Field> fields) {
                     .append(quotedWhereNeeded(field.value().toString()));
         }
         return line.toString();
-    }
-
-    /** Returns the JSON form on one line. */
-    public String json() {
-        StringBuilder object = new StringBuilder("{\"event\":").append(jsonString(name));
-        for (Field field : fields) {
-            boolean plain = field.value() instanceof Long || field.value() instanceof Boolean;
-            object.append(',').append(jsonString(field.key())).append(':');
-            object.append(
-                    plain ? field.value().toString() : jsonString(field.value().toString()));
-        }
-        return object.append('}').toString();
     }
 
     @Override

@@ -8,13 +8,11 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaObserver;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Traces a replica as {@link TraceEvent}s: one for each effect of the core, each message sent or received, and each
  * entry applied. Called on the replica's thread.
  */
-@ApiStatus.Internal
 public final class Tracer implements ReplicaObserver {
     private final TraceSink sink;
 
