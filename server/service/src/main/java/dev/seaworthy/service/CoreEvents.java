@@ -38,12 +38,12 @@ final class CoreEvents implements ServerObserver {
     private volatile boolean provisional = true;
     private boolean warnedOfMove;
 
-    CoreEvents(CoreRuntime.Environment member, CompositeStateMachine machine, WatchDispatcher watches) {
-        nodeId = member.identity().member().nodeId();
-        meters = member.meters();
+    CoreEvents(ServerShell shell, MemberAddresses addresses, CompositeStateMachine machine, WatchDispatcher watches) {
+        nodeId = shell.nodeId();
+        meters = shell.meters;
         this.watches = watches;
-        addresses = member.addresses();
-        listeners = member.settings().listeners;
+        this.addresses = addresses;
+        listeners = shell.settings.listeners;
         measureApplication = machine.hasApplication() ? meters.application(machine.application()) : () -> {};
         view = machine.store().view();
     }

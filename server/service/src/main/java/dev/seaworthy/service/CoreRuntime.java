@@ -14,60 +14,43 @@ import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.port.Workers;
 import dev.seaworthy.server.watch.WatchLimits;
-import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.call.CoreCalls;
-import dev.seaworthy.service.net.ClientTls;
-import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.watch.WatchBufferMeters;
 import dev.seaworthy.service.watch.WatchDispatcher;
-import dev.seaworthy.storage.StoreIdentity;
 import java.security.SecureRandom;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A {@link ServerCore} with the ports of production, and the hand-offs to it and to the watch core. */
-final class CoreRuntime implements AutoCloseable {
+final class CoreRuntime {
     private final ServerCore core;
     private final ServiceChannel channel;
     private final CoreCalls calls;
     private final CompositeStateMachine machine;
     private final CoreEvents events;
     private final WatchDispatcher watches;
-    final EvaluationRuntime evaluation;
     private final boolean isTyped;
 
-    /** What the runtime shares with the rest of its member. */
-    record Environment(
-            ServerSettings settings,
-            StoreIdentity identity,
-            MemberAddresses addresses,
-            Optional<ClientTls> tls,
-            ServerThreads threads,
-            Meters meters) {}
-
     /** @param application null if there is none */
-    CoreRuntime(StateMachine application, Environment member) {
-        ServerSettings settings = member.settings();
-        ServerThreads threads = member.threads();
-        MemberAddresses addresses = member.addresses();
-        long clusterId = member.identity().clusterId();
+    CoreRuntime(StateMachine application, ServerShell shell, MemberAddresses addresses) {
+        ServerSettings settings = shell.settings;
+        ServerThreads threads = shell.threads;
+        long clusterId = shell.identity.clusterId();
         machine = new CompositeStateMachine(addresses::onConfiguration, application);
         isTyped = machine.hasApplication() && machine.application().evaluator() != null;
         StoreView empty = machine.store().view();
         WatchLimits watchLimits = WatchLimits.of(
                 settings.api.maxRequestBytes(),
                 settings.api.watchProgressNotifyInterval().toNanos());
-        WatchBufferMeters buffers = new WatchBufferMeters(settings.clientLimits.maxWatchBufferBytes(), member.meters());
-        watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, buffers, member.meters());
-        events = new CoreEvents(member, machine, watches);
+        WatchBufferMeters buffers = new WatchBufferMeters(settings.clientLimits.maxWatchBufferBytes(), shell.meters);
+        watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, buffers, shell.meters);
+        events = new CoreEvents(shell, addresses, machine, watches);
         Workers workers = (kind, work, done) -> threads.workers(kind).execute(() -> {
             work.run();
             execute(done);
         });
-        evaluation = new EvaluationRuntime(member.identity().member().nodeId(), member.meters());
         ServerLimits limits = CoreLimits.of(settings);
         ClientEndpoints endpoints = settings.clientEndpoints;
         core = new ServerCore(
@@ -87,7 +70,7 @@ final class CoreRuntime implements AutoCloseable {
                         MemberUrls::canonical,
                         events,
                         System::currentTimeMillis,
-                        evaluation.ofMember(this::execute)),
+                        shell.evaluation.ofMember(this::execute)),
                 DigestChecker.of(machine.digestSource(), settings.digests()));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
@@ -134,10 +117,5 @@ final class CoreRuntime implements AutoCloseable {
     /** The records of the members. May be called by any thread. */
     MemberDirectory records() {
         return machine.directory();
-    }
-
-    @Override
-    public void close() {
-        evaluation.close();
     }
 }

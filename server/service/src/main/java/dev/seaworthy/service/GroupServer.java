@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.ClusterHeader;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.HostChannels;
 import dev.seaworthy.client.InProcessClient;
@@ -11,9 +10,7 @@ import dev.seaworthy.engine.catalog.HostRecord;
 import dev.seaworthy.engine.evaluation.Evaluator;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
-import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
-import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
@@ -27,7 +24,6 @@ import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.server.repair.HostBackups;
 import dev.seaworthy.service.application.DurableGroups;
-import dev.seaworthy.service.application.EvaluationRuntime;
 import dev.seaworthy.service.application.LeadershipNotifier;
 import dev.seaworthy.service.application.ListenerThread;
 import dev.seaworthy.service.group.CallerNames;
@@ -42,18 +38,12 @@ import dev.seaworthy.service.grpc.UnimplementedMethods;
 import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.http.MessageLimits;
 import dev.seaworthy.service.http.ServiceGateway;
-import dev.seaworthy.service.net.ClientCertificates;
-import dev.seaworthy.service.net.ClientTls;
-import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.HostMetrics;
-import dev.seaworthy.service.ops.Meters;
-import dev.seaworthy.service.ops.OpsPages;
 import dev.seaworthy.service.ops.ServiceMeters;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.BindableService;
-import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -66,13 +56,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One host of a cluster that runs your state machines in many Raft groups: a {@link RaftHost}, with one port at which a
@@ -83,16 +69,13 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe.
  */
 public final class GroupServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
 
-    private static final long DRAIN_MILLIS = 1_000;
+    private static final long DRAIN_NANOS = 1_000_000_000;
     private static final long SCRAPE_MILLIS = 500;
 
+    private final ServerShell shell;
     private final ServerSettings settings;
-    private final ServerThreads threads;
-    private final Meters meters = new Meters();
     private final RunningApplications running;
-    private final ClientListeners listeners = new ClientListeners();
     private final HostEventForwarder events;
     private final ListenerThread listenerThread;
     private final LeadershipNotifier leadership;
@@ -101,10 +84,6 @@ public final class GroupServer implements AutoCloseable {
     private final HostCalls calls;
     private final GroupClient client;
 
-    private final OpsPages<HostHealth> pages;
-    private final HostPort clientAddress;
-
-    private final ServerResources resources = new ServerResources();
     private final GroupRestorer restorer;
 
     // Set while the host starts. The databases stay null for state machines in memory.
@@ -118,14 +97,11 @@ public final class GroupServer implements AutoCloseable {
     }
 
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
-        settings = wanted.settings;
-        threads = new ServerThreads(settings.nodeId);
-        resources.add(threads::shutdown);
+        shell = new ServerShell(wanted.settings, identity, /* isHost= */ true);
+        settings = shell.settings;
         listenerThread = new ListenerThread(settings.nodeId, wanted.concurrentListeners);
         leadership = new LeadershipNotifier(listenerThread);
         wanted.leadershipListeners.forEach(leadership::add);
-        EvaluationRuntime evaluation = new EvaluationRuntime(settings.nodeId, meters);
-        resources.add(evaluation::close);
         long budgetBytes = wanted.options.memoryPartBytes();
         // No less than a single group may keep.
         running = new RunningApplications(
@@ -133,44 +109,35 @@ public final class GroupServer implements AutoCloseable {
                 Math.max(budgetBytes, 2 * ApplicationLimits.DEFAULT.eventBytesMax()),
                 leadership::of,
                 System::currentTimeMillis,
-                evaluation.ofHost(task -> hostThread.execute(task), budgetBytes));
+                shell.evaluation.ofHost(task -> hostThread.execute(task), budgetBytes));
         try {
-            HostPort address = settings.bound(wanted.ownClientAddress());
-            Optional<ClientTls> tls = ClientEndpoints.of(
-                            address, settings.tls, ClientCertificates.REQUIRED_WITHOUT_USER)
-                    .loadTls(settings.nodeId, threads, meters);
-            HostMetrics metrics = new HostMetrics(meters);
-            events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
+            HostMetrics metrics = new HostMetrics(shell.meters);
+            events = new HostEventForwarder(listenerThread, wanted.listener, metrics, shell.halt);
             host = startHost(wanted, identity);
-            evaluation.useBudget(space);
-            resources.add(host::stopNow);
+            shell.evaluation.useBudget(space);
+            shell.onClose(host::stopNow);
             addresses = new HostAddresses(
-                    host, settings.peerAddress(), settings.peers, settings.directory, threads.files());
-            pages = metrics.pages(host);
-            resources.add(pages::close);
-            if (wanted.metrics.isPresent()) {
-                pages.listen(wanted.metrics.get(), tls.map(ClientTls::http), settings.plaintextAnywhere, meters);
-            }
-            resources.add(listeners::shutdownNow);
+                    host, settings.peerAddress(), settings.peers, settings.directory, shell.threads.files());
+            shell.servePages(metrics.pages(host));
             calls = newCalls(wanted, identity.clusterId(), metrics);
             HostBackups backups = new HostBackups(settings.directory, space);
             backups.deletePartialUpload();
             restorer = new GroupRestorer(calls, backups, space, wanted.inMemory, databases);
-            ServiceMeters.addGauges(meters, this::evaluators);
-            client = connect(wanted, tls, identity.clusterId());
-            resources.add(() -> InProcessClient.shutdown(client));
-            listen(wanted, address, tls, backups, identity.clusterId());
+            ServiceMeters.addGauges(shell.meters, this::evaluators);
+            client = connect(wanted);
+            shell.onClose(() -> InProcessClient.shutdown(client));
+            listen(wanted, backups);
         } catch (IOException | RuntimeException | Error e) {
-            resources.close();
-            listenerThread.close();
-            ServerLibraries.diagnose(e);
+            try {
+                shell.abort(e);
+            } finally {
+                listenerThread.close();
+            }
             throw e;
         }
-        clientAddress = listeners.addresses().get(0);
         register(wanted);
-        LOG.info("host {} serves clients at {}", nodeId(), clientAddress);
-        CompletableFuture<Void> _ =
-                events.halt().thenRun(() -> new Thread(this::close, "seaworthy-halt-" + nodeId()).start());
+        shell.onStarted();
+        shell.whenHalted(_ -> close());
     }
 
     private void register(GroupServerBuilder wanted) {
@@ -180,7 +147,10 @@ public final class GroupServer implements AutoCloseable {
         HostRecord own = new HostRecord(
                 host.self(),
                 new HostPort(peer.host(), peer.port() == 0 ? host.listening().port() : peer.port()).toString(),
-                new HostPort(isWildcard ? peer.host() : clientHost, clientAddress.port()).toString(),
+                new HostPort(
+                                isWildcard ? peer.host() : clientHost,
+                                clientAddress().port())
+                        .toString(),
                 wanted.zone);
         boolean _ = host.onHostThread(it -> it.registry().describe(own, addresses::onRecords));
     }
@@ -199,7 +169,7 @@ public final class GroupServer implements AutoCloseable {
                 .addresses(settings.peers)
                 .listener(events)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
-                .callbacks(threads.clients().next());
+                .callbacks(shell.threads.clients().next());
         if (settings.plaintextAnywhere) {
             builder.plaintextOnAnyNetwork();
         }
@@ -211,7 +181,8 @@ public final class GroupServer implements AutoCloseable {
         hostThread = thread;
         if (wanted.durable != null) {
             databases = new DurableGroups(
-                    new DurableGroups.Host(clusterId, settings.nodeId, settings.directory, thread, running, meters),
+                    new DurableGroups.Host(
+                            clusterId, settings.nodeId, settings.directory, thread, running, shell.meters),
                     space,
                     wanted.durable,
                     DurableGroups.Pools.of(settings.nodeId, wanted.databaseThreadsMax));
@@ -242,9 +213,7 @@ public final class GroupServer implements AutoCloseable {
                 .join();
     }
 
-    private void listen(
-            GroupServerBuilder wanted, HostPort address, Optional<ClientTls> tls, HostBackups files, long clusterId)
-            throws IOException {
+    private void listen(GroupServerBuilder wanted, HostBackups files) throws IOException {
         ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, files), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         CallerNames callers = new CallerNames(wanted.administrators);
@@ -253,27 +222,23 @@ public final class GroupServer implements AutoCloseable {
                 group -> group.orElse(0) > 0 ? client.group(group.getAsLong()) : null);
         GroupsService groups = new GroupsService(calls, settings.requestBytesMax, databases);
         ServerInterceptor counter =
-                meters.calls(List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor()));
+                shell.meters.calls(List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor()));
         // The gateway parses requests itself, and has paths only for the methods that report a status.
         ServerServiceDefinition asJson = ServerInterceptors.intercept(
                 groups, wanted.administrators.stream().toList());
         HttpGateway http = new HttpGateway(
-                pages,
+                shell.pages(),
                 List.of(backups, ServerInterceptors.intercept(asJson, callers, counter)),
                 List.of(callers),
                 MessageLimits.forRequests(settings.requestBytesMax, 0),
                 typed);
-        ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), meters);
-        Server server = GrpcEndpoints.listen(address, tls, settings.plaintextAnywhere, threads.clients(), limit, http)
-                .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
-                .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
-                .intercept(counter)
-                .intercept(new ClusterHeader(clusterId))
-                .addTransportFilter(callers)
-                .addService(ServerInterceptors.intercept(guarded(groups, wanted), callers))
-                .addService(backups)
-                .build();
-        listeners.start(server, address);
+        shell.listen(
+                http,
+                builder -> builder.fallbackHandlerRegistry(UnimplementedMethods.ofHost())
+                        .intercept(counter)
+                        .addTransportFilter(callers)
+                        .addService(ServerInterceptors.intercept(guarded(groups, wanted), callers))
+                        .addService(backups));
     }
 
     private static ServerServiceDefinition guarded(BindableService service, GroupServerBuilder wanted) {
@@ -282,23 +247,23 @@ public final class GroupServer implements AutoCloseable {
                 wanted.administrators.stream().toList());
     }
 
-    private GroupClient connect(GroupServerBuilder wanted, Optional<ClientTls> tls, long clusterId) throws IOException {
+    private GroupClient connect(GroupServerBuilder wanted) throws IOException {
         List<MemberChannel> hosts = new ArrayList<>();
         hosts.add(new MemberChannel(
                 "host " + nodeId(),
-                listeners.startInProcess(
+                shell.serveInProcess(
                         it -> it.addService(new GroupsService(calls, settings.requestBytesMax, databases)))));
         wanted.clientAddresses.forEach((id, address) -> {
             if (id != nodeId()) {
-                hosts.add(
-                        new MemberChannel(address.toString(), GrpcEndpoints.connect(address, tls, threads.clients())));
+                hosts.add(new MemberChannel(
+                        address.toString(), GrpcEndpoints.connect(address, shell.tls, shell.threads.clients())));
             }
         });
         HostChannels channels = new HostChannels(
                 hosts,
-                it -> GrpcEndpoints.connect(HostPort.parse(it), tls, threads.clients()),
+                it -> GrpcEndpoints.connect(HostPort.parse(it), shell.tls, shell.threads.clients()),
                 settings.requestTimeout,
-                clusterId);
+                shell.identity.clusterId());
         return InProcessClient.ofHosts(channels, settings.requestTimeout);
     }
 
@@ -339,34 +304,27 @@ public final class GroupServer implements AutoCloseable {
 
     /** Where this host listens for clients, with the actual port. */
     public HostPort clientAddress() {
-        return clientAddress;
+        return shell.clientAddresses().getFirst();
     }
 
     /** The {@link GroupServerBuilder#metricsAddress}, with the actual port; empty if there is none. */
     public Optional<HostPort> metricsAddress() {
-        return pages.listenAddress();
+        return shell.pages().listenAddress();
     }
 
     /** This host's metrics, without those of the JVM, for your Prometheus registry; one host per registry. */
     public MultiCollector metrics() {
-        return pages.collector();
+        return shell.pages().collector();
     }
 
     /** Like {@link RaftServer#checkReadiness}, for this host, but without the linearizable read. */
     public Map<String, String> checkReadiness() {
-        return failures(pages::readiness);
+        return shell.checkReadiness();
     }
 
     /** Like {@link RaftServer#checkLiveness}. A replica that has halted alone does not count. */
     public Map<String, String> checkLiveness() {
-        return failures(pages::liveness);
-    }
-
-    private Map<String, String> failures(Supplier<CompletableFuture<List<HealthCheckResult>>> probe) {
-        NodeHalt halt = events.halt().getNow(null);
-        return halt == null
-                ? RaftServer.failuresIn(probe.get().join())
-                : Map.of("host", "it has halted with " + halt.code() + ": " + halt.evidence());
+        return shell.checkLiveness();
     }
 
     /** The leader of a group as far as this host's replica knows; 0 if it knows none, or there is no such replica. */
@@ -398,13 +356,9 @@ public final class GroupServer implements AutoCloseable {
      * @throws InterruptedException if the calling thread is interrupted while it waits
      */
     public NodeHalt awaitHalt() throws InterruptedException {
-        try {
-            NodeHalt halt = events.halt().get();
-            close();
-            return halt;
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        NodeHalt halt = shell.awaitHalt();
+        close();
+        return halt;
     }
 
     /**
@@ -423,20 +377,18 @@ public final class GroupServer implements AutoCloseable {
     }
 
     private synchronized void stop() {
-        pages.onStopping();
+        shell.pages().onStopping();
         InProcessClient.shutdown(client);
         calls.beginShutdown();
         restorer.close();
         // The port stays open meanwhile, so that clients get exact outcomes.
         host.close();
-        listeners.shutdown();
+        shell.refuseCalls();
         try {
-            if (!listeners.awaitTermination(DRAIN_MILLIS)) {
-                LOG.info("host {} stops with unread responses", nodeId());
-            }
+            shell.awaitCalls(DRAIN_NANOS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        resources.close();
+        shell.close();
     }
 }

@@ -23,6 +23,7 @@ import dev.seaworthy.service.application.UsedMachines;
 import dev.seaworthy.service.backup.AddressFile;
 import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
+import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
@@ -68,7 +69,6 @@ public final class GroupServerBuilder {
     SortedMap<Long, HostPort> clientAddresses = new TreeMap<>();
     Optional<AdministratorCheck> administrators = Optional.empty();
     final List<LongFunction<? extends LeadershipListener>> leadershipListeners = new ArrayList<>();
-    Optional<OpsOptions> metrics = Optional.empty();
     HostOptions options = HostOptions.DEFAULT;
     String zone = "";
     boolean concurrentListeners;
@@ -260,7 +260,7 @@ public final class GroupServerBuilder {
      * {@link GroupServer#metrics}.
      */
     public GroupServerBuilder metricsAddress(String address) {
-        metrics = Optional.of(new OpsOptions(HostPort.parse(address), false));
+        settings.ops = Optional.of(new OpsOptions(HostPort.parse(address), false));
         return this;
     }
 
@@ -343,6 +343,8 @@ public final class GroupServerBuilder {
         }
         StoreIdentity identity = HostDirectory.identityOf(settings.directory);
         settings.requireOwner(identity, "hosts");
+        settings.clientEndpoints = ClientEndpoints.of(
+                settings.bound(ownClientAddress()), settings.tls, ClientCertificates.REQUIRED_WITHOUT_USER);
         return new GroupServer(this, identity);
     }
 
@@ -365,7 +367,7 @@ public final class GroupServerBuilder {
         settings.requireOwnPort(client, "hosts");
         settings.requireProtected(settings.bound(settings.peerAddress()));
         settings.requireProtected(settings.bound(client));
-        metrics.map(OpsOptions::listen).ifPresent(settings::requireProtected);
+        settings.ops.map(OpsOptions::listen).ifPresent(settings::requireProtected);
         if (settings.hasLargeRequests()) {
             validateLargeRequests();
         }

@@ -15,7 +15,6 @@ import dev.seaworthy.service.call.LoopWatchdog;
 import dev.seaworthy.service.grpc.GrpcServices;
 import dev.seaworthy.service.grpc.HealthTracker;
 import dev.seaworthy.service.http.ServiceGateway;
-import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.MonitoredMember;
 import dev.seaworthy.service.ops.OpsPages;
@@ -24,7 +23,6 @@ import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.ManagedChannel;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +30,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member that serves etcd's API, a state machine, or both. It runs in {@code seaworthy node}, and behind each
@@ -45,17 +40,13 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class KvServer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
 
     private static final long OUTCOMES_MILLIS = 200;
 
+    final ServerShell shell;
     private final HealthTracker health;
     private final RaftNode node;
-    private final ServerThreads threads;
     private final CoreRuntime core;
-    private final ClientListeners listeners = new ClientListeners();
-    private final OpsPages<NodeStatus> ops;
-    private final ServerResources resources = new ServerResources();
     private final CompletableFuture<Void> removal;
     /** Null unless the member serves its own process. */
     private ManagedChannel inProcessChannel;
@@ -74,63 +65,46 @@ public final class KvServer implements AutoCloseable {
     }
 
     KvServer(ServerSettings wanted, BeforeClients beforeClients) throws IOException {
-        ServerSettings settings = wanted.copy();
-        settings.api.requireHeap(Runtime.getRuntime().maxMemory());
-        StoreIdentity identity = DataDirectory.identityOf(settings.directory);
-        long self = identity.member().nodeId();
-        threads = new ServerThreads(self);
-        MemberAddresses addresses = new MemberAddresses(self, settings, threads.files());
-        health = new HealthTracker(addresses::onConfiguration);
-        Meters meters = new Meters();
-        resources.add(threads::shutdown);
+        wanted.api.requireHeap(Runtime.getRuntime().maxMemory());
+        shell = new ServerShell(wanted, DataDirectory.identityOf(wanted.directory), /* isHost= */ false);
+        ServerSettings settings = shell.settings;
+        long self = shell.nodeId();
         try {
-            Optional<ClientTls> tls = settings.clientEndpoints.loadTls(self, threads, meters);
-            CoreRuntime.Environment member =
-                    new CoreRuntime.Environment(settings, identity, addresses, tls, threads, meters);
-            RaftNodeBuilder builder = RaftNode.builder();
-            StateMachine application = openApplication(settings.directory, member, builder);
-            core = new CoreRuntime(application, member);
-            resources.add(core::close);
-            builder.shareSpaceBudget(core.evaluation::useBudget);
+            MemberAddresses addresses = new MemberAddresses(self, settings, shell.threads.files());
+            health = new HealthTracker(addresses::onConfiguration, shell.halt);
+            RaftNodeBuilder builder = RaftNode.builder().shareSpaceBudget(shell.evaluation::useBudget);
+            StateMachine application = openApplication(builder);
+            core = new CoreRuntime(application, shell, addresses);
             MonitoredMember monitored =
-                    new MonitoredMember(self, settings.version, settings.directory, core.events()::view, meters);
-            ops = monitored.pages(GrpcServices.ETCD_VERSION);
-            resources.add(ops::close);
-            if (settings.ops.isPresent()) {
-                ops.listen(settings.ops.get(), tls.map(ClientTls::http), settings.plaintextAnywhere, meters);
-            }
-            node = node(member, builder);
-            resources.add(node::stopNow);
-
-            resources.add(listeners::shutdownNow);
+                    new MonitoredMember(self, settings.version, settings.directory, core.events()::view, shell.meters);
+            OpsPages<NodeStatus> pages = monitored.pages(GrpcServices.ETCD_VERSION);
+            shell.servePages(pages);
+            node = startNode(builder.addresses(addresses.peerAddresses()));
+            shell.onClose(node::stopNow);
             watchLoop(Math.max(settings.limits().electionTimeoutMaxNanos(), TimeUnit.SECONDS.toNanos(1)));
             beforeClients.run(core.calls());
-            MemberServices services = new MemberServices(member, core, health);
+            MemberServices services = new MemberServices(shell, core, health);
             if (settings.listeners.isPresent()) {
-                inProcessChannel = services.serveInProcess(listeners);
-                resources.add(inProcessChannel::shutdownNow);
+                inProcessChannel = services.serveInProcess();
+                shell.onClose(inProcessChannel::shutdownNow);
             }
             if (settings.listensForClients) {
-                services.listen(
-                        listeners, ops, core.isTyped() ? startGateway(member, services) : ServiceGateway.Backend.NONE);
+                services.listen(core.isTyped() ? startGateway(services) : ServiceGateway.Backend.NONE);
             }
-
             CompletableFuture<Void> _ = node.status()
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
-            addresses.keepSaved(threads.files());
+            addresses.keepSaved(shell.threads.files());
             monitored.onStarted(
-                    ops,
+                    pages,
                     node,
                     () -> application instanceof DurableApplication durable && durable.hasFailedVerification(),
                     core.events()::isProvisional,
                     core::records);
         } catch (IOException | RuntimeException | Error e) {
-            resources.close();
-            ServerLibraries.diagnose(e);
+            shell.abort(e);
             throw e;
         }
-
-        clientAddresses().forEach(address -> LOG.info("node {} serves clients at {}", self, address));
+        shell.onStarted();
         removal = core.events()
                 .removal()
                 .thenRunAsync(
@@ -138,11 +112,9 @@ public final class KvServer implements AutoCloseable {
                         work -> new Thread(work, "seaworthy-removed-" + self).start());
     }
 
-    private ServiceGateway.Backend startGateway(CoreRuntime.Environment member, MemberServices services)
-            throws IOException {
-        GatewayClient client =
-                new GatewayClient(nodeId(), services.serveInProcess(listeners), member.settings().requestTimeout);
-        resources.add(client::close);
+    private ServiceGateway.Backend startGateway(MemberServices services) throws IOException {
+        GatewayClient client = new GatewayClient(nodeId(), services.serveInProcess(), shell.settings.requestTimeout);
+        shell.onClose(client::close);
         return client.backend();
     }
 
@@ -151,8 +123,9 @@ public final class KvServer implements AutoCloseable {
             health.onBlocked(blocked);
             core.calls().setBlocked(blocked);
         });
-        Future<?> _ =
-                threads.clients().scheduleWithFixedDelay(watchdog::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
+        Future<?> _ = shell.threads
+                .clients()
+                .scheduleWithFixedDelay(watchdog::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Running calls get their outcomes, because one of them may have asked for the removal. */
@@ -162,20 +135,20 @@ public final class KvServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        listeners.shutdownNow();
+        shell.cancelCalls();
     }
 
     /** Returns the user's state machine, or null if there is none. */
-    private StateMachine openApplication(Path data, CoreRuntime.Environment member, RaftNodeBuilder builder) {
-        UserMachine machine = member.settings().machine;
+    private StateMachine openApplication(RaftNodeBuilder builder) {
+        UserMachine machine = shell.settings.machine;
         if (machine instanceof UserMachine.Durable durable) {
             DurableRuntime runtime = new DurableRuntime(
-                    member.identity().member().nodeId(),
-                    data,
+                    shell.nodeId(),
+                    shell.settings.directory,
                     durable.factory(),
-                    member.meters(),
+                    shell.meters,
                     done -> core.calls().execute(done));
-            resources.add(runtime::close);
+            shell.onClose(runtime::close);
             builder.directoryLock(runtime.lock()).shareSpaceBudget(runtime::useBudget);
             return runtime.application();
         }
@@ -186,15 +159,11 @@ public final class KvServer implements AutoCloseable {
         return inProcessChannel;
     }
 
-    /** See {@link HealthTracker#whenHalted}. */
-    void whenHalted(Consumer<NodeHalt> listener) {
-        health.whenHalted(listener);
-    }
-
-    private RaftNode node(CoreRuntime.Environment member, RaftNodeBuilder builder) throws IOException {
-        ServerSettings settings = member.settings();
-        StoreIdentity identity = member.identity();
-        Meters meters = member.meters();
+    private RaftNode startNode(RaftNodeBuilder builder) throws IOException {
+        ServerSettings settings = shell.settings;
+        StoreIdentity identity = shell.identity;
+        Meters meters = shell.meters;
+        ServerThreads threads = shell.threads;
         core.runOn(builder)
                 .identity(identity.clusterId(), identity.member())
                 .directory(settings.directory)
@@ -205,7 +174,6 @@ public final class KvServer implements AutoCloseable {
                 .listen(settings.listenPeer)
                 .peerPort(settings.peerPort)
                 .advertised(settings.peers.get(identity.member().nodeId()))
-                .addresses(member.addresses().peerAddresses())
                 .limits(settings.limits())
                 .electionPriority(settings.electionPriority)
                 .listener(health)
@@ -215,7 +183,7 @@ public final class KvServer implements AutoCloseable {
                 .announcer(work -> threads.currentClientThread().execute(work));
         if (settings.snapshotEntries.isPresent()) {
             builder.snapshotEntries(settings.snapshotEntries.getAsInt());
-        } else if (member.settings().machine instanceof UserMachine.Durable) {
+        } else if (settings.machine instanceof UserMachine.Durable) {
             builder.limits(settings.limits().withTrailingEntries(DurableLogLength.FULL.entries()))
                     .trailingBytesMax(DurableLogLength.FULL.bytes());
         }
@@ -224,7 +192,7 @@ public final class KvServer implements AutoCloseable {
         } else if (settings.plaintextAnywhere) {
             builder.plaintextOnAnyNetwork();
         }
-        member.settings().node.accept(builder);
+        settings.node.accept(builder);
         return builder.start();
     }
 
@@ -250,7 +218,7 @@ public final class KvServer implements AutoCloseable {
 
     /** All addresses on which this member listens for clients, in the order of {@link ClientEndpoints#listeners}. */
     public List<HostPort> clientAddresses() {
-        return listeners.addresses();
+        return shell.clientAddresses();
     }
 
     /** The address for the other members. */
@@ -258,13 +226,9 @@ public final class KvServer implements AutoCloseable {
         return node.listening();
     }
 
-    OpsPages<NodeStatus> ops() {
-        return ops;
-    }
-
     /** The address of the probes and metrics; empty if they are not configured. */
     public Optional<HostPort> opsAddress() {
-        return ops.listenAddress();
+        return shell.pages().listenAddress();
     }
 
     /**
@@ -273,7 +237,7 @@ public final class KvServer implements AutoCloseable {
      * the replica, for half a second at most. Always the same object, so that it can be unregistered.
      */
     public MultiCollector metrics() {
-        return ops.collector();
+        return shell.pages().collector();
     }
 
     /**
@@ -298,7 +262,7 @@ public final class KvServer implements AutoCloseable {
      * @throws InterruptedException if the calling thread is interrupted while it waits
      */
     public NodeHalt awaitHalt() throws InterruptedException {
-        return health.awaitHalt();
+        return shell.awaitHalt();
     }
 
     /**
@@ -323,7 +287,7 @@ public final class KvServer implements AutoCloseable {
         } catch (InterruptedException e) {
             interrupted = true;
         }
-        resources.close();
+        shell.close();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -332,13 +296,11 @@ public final class KvServer implements AutoCloseable {
     private final class Drain implements ServerDrain {
         @Override
         public void awaitCalls(long nanos) throws InterruptedException {
-            ops.onStopping();
+            shell.pages().onStopping();
             health.onShutdown();
-            listeners.shutdown();
+            shell.refuseCalls();
             core.calls().beginShutdown();
-            if (!listeners.awaitTermination(TimeUnit.NANOSECONDS.toMillis(nanos))) {
-                LOG.info("node {} stops with requests in flight", nodeId());
-            }
+            shell.awaitCalls(nanos);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.ClusterHeader;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.WatchGrpc;
@@ -16,9 +15,6 @@ import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.http.MessageLimits;
 import dev.seaworthy.service.http.ServiceGateway;
 import dev.seaworthy.service.net.ClientCertificates;
-import dev.seaworthy.service.net.ConnectionLimit;
-import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.service.ops.PageProvider;
 import dev.seaworthy.service.protocol.Headers;
 import dev.seaworthy.service.watch.WatchService;
 import dev.seaworthy.service.watch.WatchStreamLimit;
@@ -28,11 +24,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerStreamTracer;
 import io.grpc.ServiceDescriptor;
-import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The gRPC services of a member, which it offers at its ports for clients and to its own process. */
@@ -44,7 +38,7 @@ final class MemberServices {
             LockGrpc.SERVICE_NAME,
             ElectionGrpc.SERVICE_NAME);
 
-    private final CoreRuntime.Environment member;
+    private final ServerShell shell;
     private final List<BindableService> services;
     private final Set<String> disabled;
     private final CallInterceptor calls;
@@ -52,17 +46,17 @@ final class MemberServices {
     /** A call passes them from the last to the first. */
     private final List<ServerInterceptor> interceptors;
 
-    MemberServices(CoreRuntime.Environment member, CoreRuntime core, HealthTracker health) {
-        ServerSettings settings = member.settings();
-        this.member = member;
-        ServerThreads threads = member.threads();
-        long clusterId = member.identity().clusterId();
-        Headers headers = new Headers(clusterId, member.identity().member().nodeId(), health::term);
+    MemberServices(ServerShell shell, CoreRuntime core, HealthTracker health) {
+        ServerSettings settings = shell.settings;
+        this.shell = shell;
+        ServerThreads threads = shell.threads;
+        long clusterId = shell.identity.clusterId();
+        Headers headers = new Headers(clusterId, shell.nodeId(), health::term);
         ApiOptions api = settings.api;
         UnaryCalls unary = new UnaryCalls(headers, threads.queries());
         services = new ArrayList<>(new GrpcServices(unary, core.events()::view, api.maxRequestBytes(), api.maxTxnOps())
                 .create(settings.directory, settings.version, threads.files()));
-        WatchStreamLimit watchStreams = new WatchStreamLimit(settings.clientLimits.maxWatchStreams(), member.meters());
+        WatchStreamLimit watchStreams = new WatchStreamLimit(settings.clientLimits.maxWatchStreams(), shell.meters);
         services.add(new WatchService(core.watches(), watchStreams, headers, threads::currentClientThread));
         services.add(health.healthService());
         disabled = settings.servesStore ? Set.of() : STORE_SERVICES;
@@ -71,7 +65,7 @@ final class MemberServices {
         calls = new CallInterceptor(core.calls(), certificates != ClientCertificates.REQUIRED_WITHOUT_USER);
         List<ServiceDescriptor> descriptors =
                 services.stream().map(MemberServices::descriptorOf).toList();
-        interceptors = List.of(calls, member.meters().calls(descriptors));
+        interceptors = List.of(calls, shell.meters.calls(descriptors));
     }
 
     private static ServiceDescriptor descriptorOf(BindableService service) {
@@ -79,43 +73,32 @@ final class MemberServices {
     }
 
     /** Returns the channel for the member's own process, which the caller closes. */
-    ManagedChannel serveInProcess(ClientListeners listeners) throws IOException {
-        return listeners.startInProcess(builder -> {
+    ManagedChannel serveInProcess() throws IOException {
+        return shell.serveInProcess(builder -> {
             builder.addTransportFilter(calls.inProcess()).intercept(calls);
             services.forEach(builder::addService);
         });
     }
 
     /** Starts a server at each address for clients. */
-    void listen(ClientListeners listeners, PageProvider pages, ServiceGateway.Backend typed) throws IOException {
-        ServerSettings settings = member.settings();
+    void listen(ServiceGateway.Backend typed) throws IOException {
+        ServerSettings settings = shell.settings;
         HttpGateway http = new HttpGateway(
-                pages,
+                shell.pages(),
                 services.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList(),
                 List.of(calls),
                 MessageLimits.forRequests(settings.api.maxRequestBytes(), settings.api.maxTxnOps()),
                 typed);
-        ConnectionLimit limit = ConnectionLimit.of(settings.clientLimits.maxConnections(), member.meters());
-        ServerStreamTracer.Factory traffic = member.meters().clientTraffic();
+        ServerStreamTracer.Factory traffic = shell.meters.clientTraffic();
         MalformedRequestHandler unreadable = new MalformedRequestHandler();
-        for (ClientEndpoints.Listener listener : settings.clientEndpoints.listeners()) {
-            NettyServerBuilder builder = GrpcEndpoints.listen(
-                            listener.address(),
-                            listener.encrypted() ? member.tls() : Optional.empty(),
-                            settings.plaintextAnywhere,
-                            member.threads().clients(),
-                            limit,
-                            http)
-                    .maxConcurrentCallsPerConnection(settings.clientLimits.callsPerConnection())
-                    .addTransportFilter(calls)
+        shell.listen(http, builder -> {
+            builder.addTransportFilter(calls)
                     .addStreamTracerFactory(traffic)
                     .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
             interceptors.forEach(builder::intercept);
-            builder.intercept(new ClusterHeader(member.identity().clusterId()));
             services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
-            listeners.start(builder.build(), listener.address());
-        }
+        });
     }
 }

@@ -6,7 +6,6 @@ import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
-import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.ClusterGrpc;
@@ -31,8 +30,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,9 +64,6 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     private final Object closeLock = new Object();
     private boolean closed;
 
-    /** Null unless the member has halted. */
-    private volatile NodeHalt halted;
-
     /**
      * A member of the cluster.
      *
@@ -96,12 +89,7 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     }
 
     void closeOnHalt(Consumer<NodeHalt> listener) {
-        server.whenHalted(halt -> {
-            Thread thread = new Thread(() -> onHalt(halt, listener), "seaworthy-halt-" + nodeId());
-            // The JVM must not exit before the listener has run.
-            thread.setDaemon(false);
-            thread.start();
-        });
+        server.shell.whenHalted(halt -> onHalt(halt, listener));
     }
 
     private void onHalt(NodeHalt halt, Consumer<NodeHalt> listener) {
@@ -345,7 +333,7 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
      * @return the reasons of the failed checks, by their names; empty if requests should be sent to this member
      */
     public Map<String, String> checkReadiness() {
-        return failures(server.ops()::readiness);
+        return server.shell.checkReadiness();
     }
 
     /**
@@ -355,23 +343,7 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
      *     {@link #close}
      */
     public Map<String, String> checkLiveness() {
-        return failures(server.ops()::liveness);
-    }
-
-    private Map<String, String> failures(Supplier<CompletableFuture<List<HealthCheckResult>>> probe) {
-        NodeHalt halt = halted;
-        if (halt != null) {
-            return Map.of("replica", "it has halted with " + halt.code() + ": " + halt.evidence());
-        }
-        return failuresIn(probe.get().join());
-    }
-
-    static Map<String, String> failuresIn(List<HealthCheckResult> checks) {
-        Map<String, String> failures = new LinkedHashMap<>();
-        checks.stream()
-                .filter(check -> !check.isPassed())
-                .forEach(check -> failures.put(check.name(), check.trouble()));
-        return Collections.unmodifiableMap(failures);
+        return server.shell.checkLiveness();
     }
 
     /** This member's metrics, without those of the JVM, for your Prometheus registry; one member per registry. */
@@ -402,7 +374,6 @@ public final class RaftServer implements StateMachineHandle, AutoCloseable {
     }
 
     private void closeAfter(NodeHalt halt) {
-        halted = halt;
         close("node " + nodeId() + " has halted: " + halt.evidence());
     }
 

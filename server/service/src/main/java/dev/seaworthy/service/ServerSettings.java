@@ -69,6 +69,12 @@ public final class ServerSettings implements Cloneable {
     public boolean plaintextAnywhere;
     public DivergencePolicy divergencePolicy = DigestOptions.DEFAULT.policy();
     public ClientLimits clientLimits = ClientLimits.DEFAULT;
+    public ClientEndpoints clientEndpoints =
+            ClientEndpoints.of(HostPort.anyLoopback(), Optional.empty(), ClientCertificates.REQUIRED);
+
+    /** The endpoint for probes and metrics. */
+    public Optional<OpsOptions> ops = Optional.empty();
+
     boolean joinOnly;
     Optional<String> bindHost = Optional.empty();
     int requestBytesMax = StateMachineClient.REQUEST_BYTES_MAX;
@@ -89,12 +95,6 @@ public final class ServerSettings implements Cloneable {
 
     /** The addresses at which the members listen for clients, by node id. */
     public Map<Long, HostPort> clients = Map.of();
-
-    public ClientEndpoints clientEndpoints =
-            ClientEndpoints.of(HostPort.anyLoopback(), Optional.empty(), ClientCertificates.REQUIRED);
-
-    /** The endpoint for probes and metrics. */
-    public Optional<OpsOptions> ops = Optional.empty();
 
     /** The name in the member list; {@code node-N} if empty. */
     public String name = "";

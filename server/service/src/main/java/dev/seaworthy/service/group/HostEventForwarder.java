@@ -12,18 +12,15 @@ public final class HostEventForwarder implements HostListener {
     private final HostListener listener;
     private final HostMetrics metrics;
     private final ListenerThread thread;
-    private final CompletableFuture<NodeHalt> halt = new CompletableFuture<>();
+    private final CompletableFuture<NodeHalt> halt;
 
-    /** Creates a forwarder. */
-    public HostEventForwarder(ListenerThread thread, HostListener listener, HostMetrics metrics) {
+    /** @param halt is completed when the host halts */
+    public HostEventForwarder(
+            ListenerThread thread, HostListener listener, HostMetrics metrics, CompletableFuture<NodeHalt> halt) {
+        this.halt = halt;
         this.listener = listener;
         this.metrics = metrics;
         this.thread = thread;
-    }
-
-    /** Completed when the host halts. Callbacks must not block. */
-    public CompletableFuture<NodeHalt> halt() {
-        return halt;
     }
 
     @Override

@@ -22,7 +22,6 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -40,8 +39,7 @@ public final class HealthTracker implements NodeListener {
             List.of(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, KVGrpc.SERVICE_NAME);
 
     private final HealthStatusManager health = new HealthStatusManager();
-    private final CountDownLatch halted = new CountDownLatch(1);
-    private final CompletableFuture<NodeHalt> haltStage = new CompletableFuture<>();
+    private final CompletableFuture<NodeHalt> halt;
     private final Consumer<Configuration> configurations;
 
     private volatile long term;
@@ -49,16 +47,19 @@ public final class HealthTracker implements NodeListener {
     private DiskCondition disk = DiskCondition.OK;
     private boolean stalled;
     private boolean blocked;
-    private volatile NodeHalt halt;
 
-    /** @param configurations receives every configuration that comes into force */
-    public HealthTracker(Consumer<Configuration> configurations) {
+    /**
+     * @param configurations receives every configuration that comes into force
+     * @param halt is completed when the replica halts
+     */
+    public HealthTracker(Consumer<Configuration> configurations, CompletableFuture<NodeHalt> halt) {
+        this.halt = halt;
         this.configurations = configurations;
         publish();
     }
 
     private synchronized void publish() {
-        boolean serves = leader != 0 && !stalled && !blocked && Health.isDiskUsable(disk) && halt == null;
+        boolean serves = leader != 0 && !stalled && !blocked && Health.isDiskUsable(disk) && !halt.isDone();
         ServingStatus status = serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         SERVICES.forEach(service -> health.setStatus(service, status));
     }
@@ -111,7 +112,7 @@ public final class HealthTracker implements NodeListener {
 
     /** The replica's thread has stopped running, so that it cannot report a stall itself, or it runs again. */
     public synchronized void onBlocked(boolean isBlocked) {
-        if (isBlocked && !blocked && halt == null) {
+        if (isBlocked && !blocked && !halt.isDone()) {
             LOG.warn("the replica's thread is blocked, so calls that require a leader end: a thread dump shows where");
         }
         blocked = isBlocked;
@@ -147,20 +148,7 @@ public final class HealthTracker implements NodeListener {
 
     @Override
     public void onHalt(NodeHalt evidence) {
-        halt = evidence;
+        halt.complete(evidence);
         publish();
-        halted.countDown();
-        haltStage.complete(evidence);
-    }
-
-    /** Calls a listener, which must not block, when the replica halts, or at once if it has halted. */
-    public void whenHalted(Consumer<NodeHalt> listener) {
-        var _ = haltStage.thenAccept(listener);
-    }
-
-    /** Waits until the replica halts, and returns the reason. */
-    public NodeHalt awaitHalt() throws InterruptedException {
-        halted.await();
-        return halt;
     }
 }

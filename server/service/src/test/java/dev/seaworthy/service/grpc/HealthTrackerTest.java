@@ -13,11 +13,12 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a member serves while it has a leader and a working disk. */
 class HealthTrackerTest {
-    private final HealthTracker leadership = new HealthTracker(configuration -> {});
+    private final HealthTracker leadership = new HealthTracker(_ -> {}, new CompletableFuture<>());
 
     @Test
     void aLeaderAndADiskAreBothNeeded() {
