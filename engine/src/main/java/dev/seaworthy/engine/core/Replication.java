@@ -117,6 +117,8 @@ final class Replication {
     long withholdEntries(Member learner) {
         if (!(state.role instanceof Leader leader)
                 || !state.configuration().learners().contains(learner)
+                // A leader that is being demoted is a learner, too. Its successor will correct it.
+                || learner.equals(state.self())
                 || state.entryRefusal() != null
                 || leader.transfer() != null) {
             return 0;

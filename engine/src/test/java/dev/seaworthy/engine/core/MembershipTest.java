@@ -97,6 +97,13 @@ class MembershipTest {
     }
 
     @Test
+    void aLeaderThatIsBeingDemotedSendsItselfNoSnapshot() {
+        RaftCore leader = TestWorld.ledByNode1(3).run("change 1 2,3+1").core(1);
+        assertTrue(leader.configuration().learners().contains(leader.leader()));
+        assertEquals(0, new SnapshotEvents(leader).onSnapshotNeeded(leader.state.nowNanos, leader.self()));
+    }
+
+    @Test
     void aNodesNewDiskTakesThePlaceOfTheOldOne() {
         TestWorld world = TestWorld.ledByNode1(3)
                 .run("wipe 3 99", "change 1 1,2,3+3/99", "settle 1 2 3", "heartbeat 1", "settle 1 2 3")
