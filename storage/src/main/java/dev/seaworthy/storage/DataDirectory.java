@@ -257,14 +257,6 @@ public final class DataDirectory implements AutoCloseable {
         return IdentityFile.logStoreOf(IdentityFile.read(path));
     }
 
-    /**
-     * Whether the log is in the slower format of releases before 0.3.0, which {@link LogMigration#upgradeFormat}
-     * replaces. Throws what {@link #identityOf} does.
-     */
-    public static boolean hasUnpackedLog(Path path) {
-        return IdentityFile.isUnpacked(IdentityFile.read(path));
-    }
-
     static DurableLogStore openLog(
             Path data, Function<SlotStore, LogFolder.OpenedStore> opener, MarkSync markSync, long loadedBytesMax) {
         SlotStore slots = FileSlotStore.open(data);

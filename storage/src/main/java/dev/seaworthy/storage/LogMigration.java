@@ -37,9 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Moves the log of a member's or a host's data directory to another {@linkplain LogStoreKind kind of store}. The
- * records are copied as they are, so marks, hard state and snapshots stay valid. A copy has the oldest format of its
- * kind, which the most releases can open. A host's segments, and the formats of {@link #upgradeFormat}, prevent a
- * rollback to earlier releases.
+ * records are copied as they are, so marks, hard state and snapshots stay valid.
  *
  * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
  * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
@@ -62,24 +60,28 @@ public final class LogMigration {
                 .kind();
     }
 
+    /** Moves a log from the other kind of store to this folder, in its format. Not part of the supported API. */
+    public static void migrate(LogFolder target) {
+        migrate(target.data(), () -> existing(target.data()), _ -> target);
+    }
+
     private static LogFolder existing(Path data) {
         return HostDirectory.isOfHost(data) ? LogFolder.ofHost(data) : LogFolder.existing(data);
     }
 
     /**
-     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. If there is
-     * space for a second copy of the log, it also divides the old database, whose space could otherwise be freed only
-     * as a whole. If that is interrupted, the log is intact, and repeating it completes it.
+     * Gives a log in LevelDB that an earlier release has made the faster format of new directories. If there is space
+     * for a second copy of the log, it also divides the old database, whose space could otherwise be freed only as a
+     * whole. If that is interrupted, the log is intact, and repeating it completes it.
      *
-     * <p>The log of a host is always copied, and 0.5.0 and earlier releases refuse its new format. Throws what
-     * {@link #migrate(Path, LogStoreKind)} does.
+     * <p>The log of a host is always copied. Throws what {@link #migrate(Path, LogStoreKind)} does.
      *
      * @return false if the log had the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
         return locked(data, (identity, owner) -> {
             LogFolder from = existing(data);
-            LogFolder to = from.upgraded();
+            LogFolder to = from.movedTo(from.kind());
             migrate(from, to, identity, owner);
             if (hasFirstDatabase(data) && hasSpaceToCopy(to, 0)) {
                 try (RotatingStore store = (RotatingStore) to.openIntact()) {
@@ -127,9 +129,9 @@ public final class LogMigration {
     /** A log that is in the target's store already keeps its format. */
     private static LogLocation builtIn(LogLocation from, LogStoreKind target) {
         if (from instanceof LogFolder folder) {
-            return folder.kind() == target ? from : folder.migratedTo(target);
+            return folder.kind() == target ? from : folder.movedTo(target);
         }
-        return LogFolder.unpacked(from.data(), target);
+        return new LogFolder(from.data(), target);
     }
 
     /** Returns the source, which is determined under the directory's lock. */

@@ -8,13 +8,10 @@ import java.util.Locale;
  * The members of a cluster need not agree on it.
  */
 public enum LogStoreKind {
-    /**
-     * LevelDB: the default. A log that an earlier release has made stays readable for that release until
-     * {@link LogMigration#upgradeFormat} makes it faster.
-     */
+    /** LevelDB: the default. */
     LEVELDB,
 
-    /** A {@link SegmentStore}: writes less and needs no native code. Releases that do not know it refuse it. */
+    /** A {@link SegmentStore}: writes less and needs no native code. */
     SEGMENTS;
 
     /**

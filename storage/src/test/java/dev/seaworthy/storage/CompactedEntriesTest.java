@@ -17,6 +17,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.directory.Inspector;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.files.Layout;
 import dev.seaworthy.storage.repair.Salvage;
 import dev.seaworthy.storage.thread.ReplicaStorage;
@@ -196,7 +197,7 @@ class CompactedEntriesTest {
         DataDirectory.init(
                 data, IDENTITY, LogModel.CONFIGURATION, rotates ? LogStoreKind.LEVELDB : LogStoreKind.SEGMENTS);
         if (!rotates) {
-            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+            LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(1));
         }
         try (DataDirectory directory = open()) {
             fill(directory);

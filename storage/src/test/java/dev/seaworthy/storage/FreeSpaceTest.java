@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.storage.files.FileOwner;
 import dev.seaworthy.storage.leveldb.FreeSpaceGuard;
@@ -69,7 +70,7 @@ class FreeSpaceTest {
             Path data = disk.directory().resolve("data");
             StoreIdentity identity = new StoreIdentity(1, LogModel.member(1));
             DataDirectory.init(data, identity, LogModel.CONFIGURATION, LogStoreKind.SEGMENTS);
-            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+            LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(1));
             Path other = Files.write(disk.directory().resolve("other"), new byte[40 * MIB]);
 
             assertTrue(LogMigration.upgradeFormat(data));

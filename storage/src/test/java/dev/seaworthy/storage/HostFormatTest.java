@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.log.PackedStore;
 import java.io.IOException;
@@ -23,14 +24,14 @@ class HostFormatTest {
     Path home;
 
     @Test
-    void directoryOfAnEarlierReleaseKeepsItsFormatSoThatThatReleaseCanStillOpenIt() throws IOException {
+    void directoryOfAnEarlierReleaseKeepsItsFormatUntilItIsUpgraded() throws IOException {
         HostDirectory.init(
                 home,
                 IDENTITY,
                 Configuration.NONE,
                 LogStoreKind.SEGMENTS,
                 (store, slots) -> SharedLog.init(store, slots, SELF, Configuration.NONE));
-        LogMigration.migrate(home, LogStoreKind.LEVELDB);
+        LogMigration.migrate(new LogFolder(home, LogStoreKind.LEVELDB).withFormat(4));
 
         assertArrayEquals(released(4), Files.readAllBytes(home.resolve("identity")));
         assertEquals(0, packBytesMax());

@@ -101,14 +101,7 @@ public final class StorageCommand implements Runnable {
             String outcome = before == target
                     ? " is in " + target.word() + " already"
                     : " was moved from " + before.word() + " to " + target.word();
-            PrintWriter out = spec.commandLine().getOut();
-            out.println("The log of " + directory + outcome + ".");
-            if (HostDirectory.isOfHost(directory)
-                    ? LogFolder.ofHost(directory).isOutdated()
-                    : DataDirectory.hasUnpackedLog(directory)) {
-                out.println("Once you need no rollback to " + lastReleaseOfOldFormat(directory)
-                        + ", `seaworthy storage upgrade` makes it faster.");
-            }
+            spec.commandLine().getOut().println("The log of " + directory + outcome + ".");
             return ExitCode.CLEAN;
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
@@ -118,16 +111,13 @@ public final class StorageCommand implements Runnable {
     @Command(
             name = "upgrade",
             mixinStandardHelpOptions = true,
-            description =
-                    "Give a log in LevelDB the faster format of new data. That rules out a rollback to 0.3.0, and for a"
-                            + " host to 0.5.0.",
+            description = "Give a log in LevelDB that an earlier release has made the faster format of new data.",
             footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         try {
             String outcome = LogMigration.upgradeFormat(directory)
-                    ? " now has the faster format, which " + lastReleaseOfOldFormat(directory)
-                            + " and earlier releases refuse."
+                    ? " now has the faster format."
                     : " has the newest format already.";
             PrintWriter out = spec.commandLine().getOut();
             out.println("The log of " + directory + outcome);
@@ -171,10 +161,6 @@ public final class StorageCommand implements Runnable {
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-    }
-
-    private static String lastReleaseOfOldFormat(Path directory) {
-        return HostDirectory.isOfHost(directory) ? "0.5.0" : "0.3.0";
     }
 
     private Findings examine(

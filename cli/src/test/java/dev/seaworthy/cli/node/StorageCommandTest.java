@@ -16,7 +16,10 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.directory.LogFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,14 +188,18 @@ class StorageCommandTest {
                 run(0, "verify").out());
         assertEquals(
                 "segments", run(0, "inspect", "--json").json().get("logStore").asText());
-        assertTrue(Files.readString(data.resolve("identity")).contains("format 2"), "older releases refuse it by this");
+        assertTrue(Files.readString(data.resolve("identity")).contains("format 2"));
         assertFalse(Files.exists(data.resolve("log")));
         String[] upgrade = {"storage", "upgrade", data.toString()};
         assertTrue(Shell.run(upgrade).expect(0).out().contains("has the newest format already"));
 
-        assertTrue(migrate("leveldb", 0).out().contains("storage upgrade"));
+        migrate("leveldb", 0);
         assertEquals(before, run(0, "verify").out());
-        assertTrue(Files.readString(data.resolve("identity")).contains("format 1"), "every release opens it");
+        assertTrue(Shell.run(upgrade).expect(0).out().contains("has the newest format already"));
+        migrate("segments", 0);
+        LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(1));
+        assertEquals(before, run(0, "verify").out());
+        assertTrue(Files.readString(data.resolve("identity")).contains("format 1"));
 
         assertTrue(Shell.run(upgrade).expect(0).out().contains("now has the faster format"));
         assertFalse(Files.exists(data.resolve("log/CURRENT")), "the single database could not be freed in parts");

@@ -93,11 +93,6 @@ public final class IdentityFile {
                 || format == SEGMENTS_HOST_FORMAT;
     }
 
-    /** Whether the log is in LevelDB, and must stay readable for releases that know no packs. */
-    public static boolean isUnpacked(byte[] content) {
-        return formatOf(content) == StoreIdentity.FORMAT;
-    }
-
     private static byte[] encode(StoreIdentity identity, int format, String rest) {
         String text = "seaworthy data directory\nformat " + format + "\ncluster " + identity.clusterId() + "\nnode "
                 + identity.member().nodeId() + "\ndisk " + identity.member().diskId() + "\n";
@@ -124,7 +119,7 @@ public final class IdentityFile {
             throw new StoreException("the data directory belongs to a host of many groups, not to a single member: open"
                     + " it with RaftHost, or name another directory");
         }
-        int format = isUnpacked(content) || formatOf(content) == PACKED_FORMAT
+        int format = formatOf(content) == StoreIdentity.FORMAT || formatOf(content) == PACKED_FORMAT
                 ? newestFormatOf(LogStoreKind.LEVELDB)
                 : formatOf(content);
         for (LogStoreKind kind : LogStoreKind.values()) {

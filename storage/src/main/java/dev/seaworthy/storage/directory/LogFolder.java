@@ -64,16 +64,6 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
         return existing(data, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
     }
 
-    /** A log in the oldest format of its kind. */
-    public static LogFolder unpacked(Path data, LogStoreKind kind) {
-        return new LogFolder(
-                data,
-                kind,
-                kind == LogStoreKind.LEVELDB ? StoreIdentity.FORMAT : IdentityFile.newestFormatOf(kind),
-                LevelDbOptions.DEFAULT,
-                SegmentOptions.DEFAULT);
-    }
-
     /** The store that the groups of a host share. */
     public static LogFolder ofHost(Path data) {
         int format = IdentityFile.formatOf(IdentityFile.read(data));
@@ -90,7 +80,7 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
                                 : IdentityFile.SEGMENTS_HOST_FORMAT);
     }
 
-    private LogFolder withFormat(int other) {
+    public LogFolder withFormat(int other) {
         return new LogFolder(data, kind, other, levelDb, segments);
     }
 
@@ -98,23 +88,14 @@ public record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions
         return IdentityFile.isHostFormat(format);
     }
 
-    /** The same log in the newest format of its kind. */
-    public LogFolder upgraded() {
-        return isOfHost() ? ofNewHost(data, kind) : new LogFolder(data, kind);
-    }
-
-    /** The same log in the oldest format of another kind. */
-    public LogFolder migratedTo(LogStoreKind other) {
-        if (!isOfHost()) {
-            return unpacked(data, other);
-        }
-        LogFolder newest = ofNewHost(data, other);
-        return other == LogStoreKind.LEVELDB ? newest.withFormat(IdentityFile.HOST_FORMAT) : newest;
+    /** The same log in the newest format of a kind. */
+    public LogFolder movedTo(LogStoreKind other) {
+        return isOfHost() ? ofNewHost(data, other) : new LogFolder(data, other);
     }
 
     /** Whether its kind of store has a newer format. */
     public boolean isOutdated() {
-        return format != upgraded().format;
+        return format != movedTo(kind).format;
     }
 
     /** Whether each log of a host is a {@link PackedStore}. */

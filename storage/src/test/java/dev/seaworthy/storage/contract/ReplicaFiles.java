@@ -80,9 +80,6 @@ final class ReplicaFiles implements AutoCloseable {
     static void migrate(Path directory) {
         boolean inLevelDb = DataDirectory.logStoreOf(directory) == LogStoreKind.LEVELDB;
         LogMigration.migrate(directory, inLevelDb ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
-        if (!inLevelDb) {
-            LogMigration.upgradeFormat(directory);
-        }
     }
 
     /** The verdict of opening the directory. */

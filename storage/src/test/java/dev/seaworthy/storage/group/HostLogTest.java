@@ -25,6 +25,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.HostDirectory;
 import dev.seaworthy.storage.directory.HostLogRebuild;
 import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.files.DiskSpace;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
@@ -275,7 +276,7 @@ class HostLogTest {
     void logWithPacksSurvivesTheUpgradeAndMigrationsBothWays() throws IOException {
         create(LogStoreKind.SEGMENTS);
         close();
-        LogMigration.migrate(data, LogStoreKind.LEVELDB);
+        LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(4));
         Files.write(
                 data.resolve("identity"),
                 IdentityFile.withChecksum("seaworthy data directory\nformat 6\ncluster 42\nnode 1\ndisk 10\n"));
@@ -290,7 +291,7 @@ class HostLogTest {
         assertEquals(LogStoreKind.LEVELDB, LogMigration.migrate(data, LogStoreKind.SEGMENTS));
         assertHasFormat(9);
         LogMigration.migrate(data, LogStoreKind.LEVELDB);
-        assertHasFormat(4);
+        assertHasFormat(8);
     }
 
     private void assertHasFormat(int format) throws IOException {

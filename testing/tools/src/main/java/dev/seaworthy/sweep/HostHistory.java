@@ -2,6 +2,7 @@ package dev.seaworthy.sweep;
 
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.sweep.fs.Faults;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
@@ -75,7 +76,7 @@ record HostHistory(boolean isDurable, List<SimFileSystem> machines, Groups group
         int format = random.nextInt(4);
         SweptCluster.format(data, node, hosts, format < 2 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
         if (format == 0) {
-            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+            LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(4));
         }
     }
 

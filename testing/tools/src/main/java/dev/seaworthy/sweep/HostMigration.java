@@ -5,6 +5,7 @@ import static dev.seaworthy.sweep.Checks.assertTrue;
 
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,11 @@ record HostMigration(Map<Long, Integer> written) implements Trial {
         Path data = Layouts.dataOf(files);
         HostMigration trial = new HostMigration(
                 HostHistory.write(List.of(data), /* isDurable= */ false, random).written());
+        if (random.nextBoolean()) {
+            // The format of the first hosts, which only these trials upgrade.
+            LogMigration.migrate(data, LogStoreKind.SEGMENTS);
+            LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(4));
+        }
         String layout = Layouts.vary(files, random);
         Layouts.giveToNode(data);
         return new Trial.Setup("one host" + layout, files.synced(), _ -> trial);
@@ -27,9 +33,9 @@ record HostMigration(Map<Long, Integer> written) implements Trial {
     @Override
     public void run(SimFileSystem files) {
         Path data = Layouts.dataOf(files);
+        LogMigration.upgradeFormat(data);
         LogMigration.migrate(data, LogStoreKind.SEGMENTS);
         LogMigration.migrate(data, LogStoreKind.LEVELDB);
-        assertTrue(LogMigration.upgradeFormat(data));
         files.faults().suspend(() -> assertCompletes(() -> Layouts.checkOwnedByNode(data)));
     }
 

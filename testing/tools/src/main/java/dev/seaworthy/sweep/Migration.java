@@ -4,13 +4,13 @@ import static dev.seaworthy.sweep.Checks.assertCompletes;
 import static dev.seaworthy.sweep.Checks.assertEquals;
 import static dev.seaworthy.sweep.Checks.assertTrue;
 
-import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LevelDbStore;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.directory.IdentityFile;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.files.Directories;
 import dev.seaworthy.sweep.fs.SimFileSystem;
 import java.io.IOException;
@@ -35,6 +35,11 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
     static Trial.Setup setUp(Random random) throws IOException {
         SimFileSystem files = Layouts.newMachine();
         String description = SweptMember.build(Layouts.dataOf(files), false, random) + Layouts.vary(files, random);
+        if (random.nextBoolean()) {
+            // The format of the first releases, which only these trials upgrade.
+            LogMigration.migrate(Layouts.dataOf(files), LogStoreKind.SEGMENTS);
+            LogMigration.migrate(new LogFolder(Layouts.dataOf(files), LogStoreKind.LEVELDB).withFormat(1));
+        }
         Migration trial =
                 new Migration(SweptMember.stepsIn(Layouts.dataOf(files.restart()), false), random.nextInt(3) == 0);
         Layouts.giveToNode(Layouts.dataOf(files));
@@ -44,13 +49,13 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
     @Override
     public void run(SimFileSystem files) {
         Path data = Layouts.dataOf(files);
+        LogMigration.upgradeFormat(data);
         if (viaCustomStore) {
             LogMigration.migrate(data, CUSTOM);
         } else {
             LogMigration.migrate(data, LogStoreKind.SEGMENTS);
         }
         LogMigration.migrate(data, CUSTOM, LogStoreKind.LEVELDB);
-        assertTrue(LogMigration.upgradeFormat(data));
         files.faults().suspend(() -> assertCompletes(() -> Layouts.checkOwnedByNode(data)));
     }
 
@@ -66,7 +71,6 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
     @Override
     public void check(SimFileSystem files) throws IOException {
         assertTrue(!LogMigration.upgradeFormat(Layouts.dataOf(files)));
-        assertTrue(!DataDirectory.hasUnpackedLog(Layouts.dataOf(files)));
         checkInterrupted(files);
     }
 }

@@ -38,6 +38,7 @@ import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.directory.DirectoryStartup;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.directory.RuntimeMarker;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
@@ -110,7 +111,7 @@ final class SweptMember implements AutoCloseable {
         DataDirectory.init(data, IDENTITY, ALONE, format < 2 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
         new AddressFile(data).write(Map.of(1L, HostPort.parse("localhost:1")));
         if (format == 1) {
-            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+            LogMigration.migrate(new LogFolder(data, LogStoreKind.LEVELDB).withFormat(1));
         }
         for (int starts = 1 + random.nextInt(3); starts > 0; starts--) {
             try (SweptMember member = new SweptMember(data, isDurable)) {
