@@ -12,6 +12,7 @@ import dev.seaworthy.cli.recovery.ServiceBackups;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.repair.AtomicFile;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.CheckpointArchive;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads backups for a command, and reports their content or what is wrong. Methods return exit codes. */
@@ -45,6 +48,27 @@ record BackupReport(CommandSpec spec) {
             return failed(e);
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    /** @param writing writes and verifies the file under another name, and returns the exit code */
+    int create(Path file, ToIntFunction<Path> writing) {
+        int[] exitCode = new int[1];
+        try {
+            AtomicFile.create(file, part -> {
+                exitCode[0] = writing.applyAsInt(part);
+                return exitCode[0] == ExitCode.CLEAN;
+            });
+            return exitCode[0];
+        } catch (IOException e) {
+            throw new BadInputException(
+                    switch (e) {
+                        case FileAlreadyExistsException _ -> e.getMessage();
+                        case NoSuchFileException _ -> "cannot write " + file + " (No such file or directory)";
+                        case AccessDeniedException _ -> "cannot write " + file + " (Permission denied)";
+                        default -> "cannot write " + e.getMessage();
+                    },
+                    e);
         }
     }
 

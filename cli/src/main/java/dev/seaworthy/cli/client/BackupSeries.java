@@ -1,6 +1,6 @@
 package dev.seaworthy.cli.client;
 
-import dev.seaworthy.cli.common.AtomicFileCreator;
+import dev.seaworthy.server.repair.AtomicFile;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.storage.files.Directories;
 import java.io.Closeable;
@@ -54,7 +54,7 @@ final class BackupSeries implements Closeable {
         // The file is never deleted, because two commands could then lock different files of this name.
         FileChannel lock = FileChannel.open(
                 directory.resolve(".rotate.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (!AtomicFileCreator.tryLock(lock)) {
+        if (!AtomicFile.tryLock(lock)) {
             lock.close();
             throw new IOException("another 'snapshot rotate' is running there");
         }

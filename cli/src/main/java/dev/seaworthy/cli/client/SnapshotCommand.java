@@ -2,7 +2,6 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -157,7 +156,7 @@ public final class SnapshotCommand implements Runnable {
         } catch (IOException e) {
             return report.failed(e);
         }
-        return AtomicFileCreator.create(to, part -> {
+        return report.create(to, part -> {
             try {
                 Backup.convert(from, part);
                 report.warnIfUnchecked(from, false);

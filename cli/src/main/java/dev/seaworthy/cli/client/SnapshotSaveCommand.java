@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -136,7 +135,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         report = new BackupReport(spec);
         progress = new ByteProgress(options.err(), parent.context);
         terminal = new Terminal(options, progress, Consent.accepting(acceptDamage, acceptDamagedDatabase));
-        int exitCode = AtomicFileCreator.create(
+        int exitCode = report.create(
                 file,
                 part -> data == null
                         ? options.run(client -> report.attempt(() -> fromCluster(client, part)))

@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.service;
 
-import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ExitCode;
@@ -10,6 +9,7 @@ import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.cli.recovery.Terminal;
 import dev.seaworthy.client.KeyRouter;
+import dev.seaworthy.server.repair.AtomicFile;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.GroupSave;
 import dev.seaworthy.service.SnapshotDownload;
@@ -77,7 +77,7 @@ final class ExportCommand implements Callable<Integer> {
                         "the export needs the folder " + work + ", which has other files: choose another name");
             }
             try (FileChannel lock = FileChannel.open(marker, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                if (!AtomicFileCreator.tryLock(lock)) {
+                if (!AtomicFile.tryLock(lock)) {
                     throw new BadInputException(
                             "another command is writing " + file + ": wait for it, or choose another name");
                 }

@@ -5,6 +5,7 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.AtomicFile;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
@@ -16,8 +17,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -60,31 +59,18 @@ public final class SnapshotDownload {
 
     /** Creates a file with the snapshot of the member at the end of a channel, whole or not at all. */
     static void create(Channel member, Path file, boolean allowStale) throws IOException {
-        requireAbsent(file);
-        Path part = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".part");
         // Closing it ends a stream that a failed write has left unread.
         try (Context.CancellableContext call = Context.current().withCancellation()) {
-            boolean valid = write(
-                    part,
-                    allowStale,
-                    (request, pieces) -> call.run(() -> MaintenanceGrpc.newBlockingStub(member)
-                            .snapshot(request)
-                            .forEachRemaining(pieces)));
-            if (!valid) {
-                throw new IOException(file + " was not saved: it is damaged when read back; choose another disk");
-            }
-            requireAbsent(file);
-            Directories.rename(part, file.toAbsolutePath());
+            BiConsumer<SnapshotRequest, Consumer<SnapshotResponse>> source = (request, pieces) -> call.run(() ->
+                    MaintenanceGrpc.newBlockingStub(member).snapshot(request).forEachRemaining(pieces));
+            AtomicFile.create(file, part -> {
+                if (!write(part, allowStale, source)) {
+                    throw new IOException(file + " was not saved: it is damaged when read back; choose another disk");
+                }
+                return true;
+            });
         } catch (StatusRuntimeException e) {
             throw new IOException(file + " was not saved: " + e.getStatus().getDescription(), e);
-        } finally {
-            Files.deleteIfExists(part);
-        }
-    }
-
-    private static void requireAbsent(Path file) throws IOException {
-        if (Files.exists(file)) {
-            throw new FileAlreadyExistsException(file + " exists already: choose another name");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.seaworthy.service.repair;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.repair.AtomicFile;
 import dev.seaworthy.server.repair.BackupFiles;
 import dev.seaworthy.server.repair.BackupProgress;
 import dev.seaworthy.server.repair.GroupRestore;
@@ -14,7 +15,6 @@ import dev.seaworthy.service.remote.KvClientException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.files.Directories;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,23 +85,18 @@ public final class GroupBackups implements AutoCloseable {
     }
 
     private void save(Optional<Long> group, Path target) throws IOException {
-        if (Files.exists(target)) {
-            throw new FileAlreadyExistsException(target.toString(), null, "choose another name");
-        }
-        Path part = BackupFiles.partOf(target);
-        GrpcHostConnection.run(
-                client,
-                groups,
-                allHosts(),
-                timeout,
-                it -> new GroupSave(group, /* allowStale= */ false, new Outcomes()).fromHosts(it, part));
-        List<Long> lost;
-        try {
-            lost = BackupFiles.verify(part, BackupProgress.NONE).lost();
-            Directories.rename(part, target);
-        } finally {
-            Directories.delete(part);
-        }
+        List<Long> lost = new ArrayList<>();
+        GroupSave save = new GroupSave(group, /* allowStale= */ false, new Outcomes());
+        AtomicFile.create(target, part -> {
+            GrpcHostConnection.run(client, groups, allHosts(), timeout, it -> save.fromHosts(it, part));
+            try {
+                lost.addAll(BackupFiles.verify(part, BackupProgress.NONE).lost());
+            } catch (IOException e) {
+                Directories.delete(part);
+                throw e;
+            }
+            return true;
+        });
         if (!lost.isEmpty()) {
             throw new IOException(target + " is incomplete: the groups " + lost + " have no quorum");
         } else if (mayHaveGaps(target)) {
