@@ -52,16 +52,25 @@ class ShardCommandTest {
 
     @Test
     void realRunsAddUpToo() {
-        JsonNode alone =
-                counts(Shell.run("sim", "--seeds", "1..7", "--json").expect(0).json());
+        String seeds = null;
+        JsonNode alone = null;
+        // Which seeds hit a rare probe changes with the simulator.
+        for (int first = 1; first < 100 && (alone == null || stallsIn(alone) < 2); first += 7) {
+            seeds = first + ".." + (first + 6);
+            alone = Shell.run("sim", "--seeds", seeds, "--json").expect(0).json();
+        }
         for (String part : List.of("1/3", "2/3", "3/3")) {
-            Shell.run("sim", "--seeds", "1..7", "--shard", part, "--chunk", "2", "--out", folder.toString())
+            Shell.run("sim", "--seeds", seeds, "--shard", part, "--chunk", "2", "--out", folder.toString())
                     .expect(0);
         }
         JsonNode merged =
                 Shell.run("sim", "merge", folder.toString(), "--json").expect(0).json();
-        assertEquals(alone, counts(merged));
-        assertTrue(merged.get("probes").valueStream().anyMatch(hits -> hits.asInt() > 1), merged::toString);
+        assertEquals(counts(alone), counts(merged));
+        assertTrue(stallsIn(merged) > 1, merged::toString);
+    }
+
+    private static int stallsIn(JsonNode result) {
+        return result.get("probes").path("ReplicaProbe.APPLY_STALLED").asInt();
     }
 
     @Test
