@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.cli.common.Table;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
@@ -73,15 +74,16 @@ final class GroupListCommand implements Callable<Integer> {
                     .sorted(order)
                     .limit(limit)
                     .toList();
-            if (options.json()) {
-                ObjectNode json = Json.object();
-                ArrayNode all = json.putArray("groups");
-                rows.forEach(it -> describe(it, all.addObject()));
-                Json.print(options.out(), json);
-            } else {
-                print("group", "state", loadColumns("commands/s", "queries/s", "size"), "hosts");
-                rows.forEach(this::print);
+            ObjectNode json = Json.object();
+            ArrayNode all = json.putArray("groups");
+            Table table = withLoad()
+                    ? new Table(">group", "state", ">commands/s", ">queries/s", ">size", "hosts", "")
+                    : new Table(">group", "state", "hosts", "");
+            for (Row row : rows) {
+                describe(row, all.addObject());
+                table.row(cellsOf(row).toArray());
             }
+            options.print(json, table.lines());
         });
     }
 
@@ -165,7 +167,7 @@ final class GroupListCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Row row) {
+    private List<Object> cellsOf(Row row) {
         ListGroupsResponse.Group group = row.group();
         List<String> notes = new ArrayList<>();
         row.health().faults().forEach((node, fault) -> notes.add("host " + node + " " + fault.description()));
@@ -178,25 +180,20 @@ final class GroupListCommand implements Callable<Integer> {
         if (!group.getCriticalZone().isEmpty()) {
             notes.add("the loss of zone " + group.getCriticalZone() + " would stop it");
         }
-        String columns = loadColumns(
-                row.load()
-                        .map(it -> NumberFormats.rate(it.getCommandsPerSecond()))
-                        .orElse("-"),
-                row.load()
-                        .map(it -> NumberFormats.rate(it.getQueriesPerSecond()))
-                        .orElse("-"),
-                bytesOf(row).map(StatusTable::size).orElse("-"));
-        String hosts =
-                GroupCommand.joined(group.getHostsList()) + (notes.isEmpty() ? "" : "  " + String.join(";  ", notes));
-        print(Long.toString(group.getGroup()), word(row.health().state()), columns, hosts);
-    }
-
-    private void print(String group, String state, String loadColumns, String hosts) {
-        options.out().printf(Locale.ROOT, "%10s  %-9s %s%s%n", group, state, loadColumns, hosts);
-    }
-
-    private String loadColumns(String commands, String queries, String size) {
-        return withLoad() ? String.format(Locale.ROOT, "%10s  %10s  %10s  ", commands, queries, size) : "";
+        List<Object> cells =
+                new ArrayList<>(List.of(group.getGroup(), word(row.health().state())));
+        if (withLoad()) {
+            cells.add(row.load()
+                    .map(it -> NumberFormats.rate(it.getCommandsPerSecond()))
+                    .orElse(""));
+            cells.add(row.load()
+                    .map(it -> NumberFormats.rate(it.getQueriesPerSecond()))
+                    .orElse(""));
+            cells.add(bytesOf(row).map(StatusTable::size).orElse(""));
+        }
+        cells.add(GroupCommand.joined(group.getHostsList()));
+        cells.add(String.join(";  ", notes));
+        return cells;
     }
 
     private static Optional<Long> bytesOf(Row row) {

@@ -6,6 +6,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.Table;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeMembersRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
@@ -14,18 +15,17 @@ import dev.seaworthy.etcd.groups.HostRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
-import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * {@code seaworthy member --group}: the members of the catalog are the hosts of the cluster; those of any other group
  * are changed by moving it. Each method returns the exit code.
  */
 record GroupMembers(GroupOption group, ClientOptions options) {
-    private static final String ROW = "%6s %s%n";
     private static final long POLL_NANOS = 100_000_000L;
 
     int list() {
@@ -172,23 +172,18 @@ record GroupMembers(GroupOption group, ClientOptions options) {
     }
 
     private void print(GroupMembersResponse members) {
-        PrintWriter out = options.out();
-        if (options.json()) {
-            ObjectNode json = Json.object().put("group", group.id()).put("moving", members.getMoving());
-            ArrayNode all = json.putArray("members");
-            members.getMembersList()
-                    .forEach(it -> all.addObject()
-                            .put("node", it.getNode())
-                            .put("disk", it.getDisk())
-                            .put("role", role(it)));
-            Json.print(out, json);
-            return;
+        ObjectNode json = Json.object().put("group", group.id()).put("moving", members.getMoving());
+        ArrayNode all = json.putArray("members");
+        Table table = new Table(">node", "role");
+        for (GroupMembersResponse.Member member : members.getMembersList()) {
+            all.addObject()
+                    .put("node", member.getNode())
+                    .put("disk", member.getDisk())
+                    .put("role", role(member));
+            table.row(member.getNode(), role(member));
         }
-        out.printf(Locale.ROOT, ROW, "node", "role");
-        members.getMembersList().forEach(it -> out.printf(Locale.ROOT, ROW, it.getNode(), role(it)));
-        if (members.getMoving()) {
-            out.println("The group is moving: new members vote when they have caught up.");
-        }
+        String note = members.getMoving() ? "The group is moving: new members vote when they have caught up." : "";
+        options.print(json, Stream.concat(table.lines(), note.lines()));
     }
 
     private static String role(GroupMembersResponse.Member member) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.Table;
 import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostsRequest;
@@ -11,8 +12,8 @@ import dev.seaworthy.etcd.groups.HostsResponse;
 import dev.seaworthy.service.remote.KvClient;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the catalog knows about the hosts and their plan, as {@code seaworthy host list} prints it. */
 record HostReport(HostsResponse response) {
@@ -47,8 +48,8 @@ record HostReport(HostsResponse response) {
     void print(ClientOptions options) {
         ObjectNode json = Json.object();
         ArrayNode hosts = json.putArray("hosts");
-        List<String> lines =
-                new ArrayList<>(List.of(row("host", "role", "state", "replicas", "zone", "peers", "clients")));
+        Table table = new Table(">host", "role", "state", ">replicas", "zone", "peers", "clients");
+        List<String> lines = new ArrayList<>();
         for (HostsResponse.Host host : response.getHostsList()) {
             String role = host.getVoter() ? "voter" : "learner";
             hosts.addObject()
@@ -63,14 +64,14 @@ record HostReport(HostsResponse response) {
                     .put("clientAddress", host.getClientAddress());
             String state = (host.getDegraded() ? "degraded" : host.getReachable() ? "up" : "down")
                     + (host.getDrained() ? ", drained" : "");
-            lines.add(row(
+            table.row(
                     host.getNode(),
                     role,
                     state,
                     host.getReplicas(),
-                    orDash(host.getZone()),
-                    orDash(host.getPeerAddress()),
-                    orDash(host.getClientAddress())));
+                    host.getZone(),
+                    host.getPeerAddress(),
+                    host.getClientAddress());
         }
         json.put("criticalZone", response.getCriticalZone().isEmpty() ? null : response.getCriticalZone());
         if (!response.getCriticalZone().isEmpty()) {
@@ -85,14 +86,6 @@ record HostReport(HostsResponse response) {
             response.getPlan().getMovingGroupsList().forEach(moving::add);
             lines.add("A plan is in progress: " + progress());
         }
-        options.print(json, lines.stream().map(TerminalEscaper.onOutput()::line));
-    }
-
-    private static String row(Object... cells) {
-        return String.format(Locale.ROOT, "%6s  %-7s  %-14s  %8s  %-12s  %-21s  %s", cells);
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
+        options.print(json, Stream.concat(table.lines(), lines.stream().map(TerminalEscaper.onOutput()::line)));
     }
 }

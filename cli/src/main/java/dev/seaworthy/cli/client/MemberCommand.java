@@ -7,7 +7,7 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
 import dev.seaworthy.cli.common.Json;
-import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.cli.common.Table;
 import dev.seaworthy.cli.node.NodeConfigFile;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.Member;
@@ -23,7 +23,6 @@ import dev.seaworthy.service.remote.KvClient;
 import dev.seaworthy.service.remote.KvClientException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -42,7 +41,6 @@ import picocli.CommandLine.Spec;
         commandListHeading = "%nCommands:%n",
         footer = ClientOptions.EXIT_CODES)
 public final class MemberCommand implements Runnable {
-    private static final String ROW = "%6s %-10s %-8s %-28s %s%n";
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     @Spec
@@ -249,26 +247,19 @@ public final class MemberCommand implements Runnable {
     }
 
     private static void print(ClientOptions options, List<Member> members) {
-        if (options.json()) {
-            ObjectNode json = Json.object();
-            ArrayNode all = json.putArray("members");
-            members.forEach(it -> all.add(describe(it)));
-            Json.print(options.out(), json);
-            return;
-        }
-        PrintWriter out = options.out();
-        out.printf(Locale.ROOT, ROW, "node", "name", "role", "address for members", "address for clients");
-        TerminalEscaper shown = TerminalEscaper.onOutput();
+        ObjectNode json = Json.object();
+        ArrayNode all = json.putArray("members");
+        Table table = new Table(">node", "name", "role", "address for members", "address for clients");
         for (Member member : members) {
-            out.printf(
-                    Locale.ROOT,
-                    ROW,
+            all.add(describe(member));
+            table.row(
                     member.getID(),
-                    member.getName().isEmpty() ? "unstarted" : shown.line(member.getName()),
+                    member.getName().isEmpty() ? "unstarted" : member.getName(),
                     member.getIsLearner() ? "learner" : "voter",
-                    shown.line(String.join(",", member.getPeerURLsList())),
-                    shown.line(String.join(",", member.getClientURLsList())));
+                    String.join(",", member.getPeerURLsList()),
+                    String.join(",", member.getClientURLsList()));
         }
+        options.print(json, table.lines());
     }
 
     private static ObjectNode describe(Member member) {

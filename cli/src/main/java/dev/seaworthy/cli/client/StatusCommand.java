@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,7 +80,6 @@ public final class StatusCommand implements Callable<Integer> {
 
     /** @param silent members whose client address is unknown */
     private int fetchStatuses(List<HostPort> endpoints, List<Long> silent) {
-        PrintWriter out = options.out();
         PrintWriter err = options.err();
         ObjectNode json = Json.object();
         ArrayNode members = json.putArray("members");
@@ -100,18 +100,12 @@ public final class StatusCommand implements Callable<Integer> {
         if (group.isGiven()) {
             HostStatusRows.reportIfNoneHasReplica(members, group.id());
         }
-        List<String> withoutGroup = members.findValue("groups") == null ? StatusTable.MEMBERS : StatusTable.HOSTS;
+        String withoutGroup = members.findValue("groups") == null ? StatusTable.MEMBERS : StatusTable.HOSTS;
         StatusTable table = new StatusTable(members, group.isGiven() ? StatusTable.REPLICAS : withoutGroup);
         table.addLag();
         StringWriter assessment = new StringWriter();
         boolean isSound = survey.report(json, new PrintWriter(assessment));
-        if (options.json()) {
-            Json.print(out, json);
-        } else {
-            table.print(out);
-            out.println();
-            assessment.toString().lines().forEach(out::println);
-        }
+        options.print(json, Stream.concat(table.lines(), ("\n" + assessment).lines()));
         String trouble = table.problemSummary();
         if (trouble.isEmpty() && !isSound) {
             trouble = "a replica makes no progress, is damaged, runs twice, or has another state than others";

@@ -3,40 +3,35 @@ package dev.seaworthy.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.cli.common.Table;
 import dev.seaworthy.etcd.ReplicaDetails;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** The members that {@code seaworthy status} has asked, as a table whose columns are as wide as they have to be. */
+/** The members that {@code seaworthy status} has asked, as a table. */
 final class StatusTable {
     /** The columns for the members of a cluster with one group. */
-    static final List<String> MEMBERS =
-            List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "disk", "size", "version");
+    static final String MEMBERS = ">member endpoint role >term >commit >applied >lag disk >size version";
 
     /** The columns for the replicas of one group of many. */
-    static final List<String> REPLICAS =
-            List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "state");
+    static final String REPLICAS = ">member endpoint role >term >commit >applied >lag state";
 
     /** The columns for hosts of many groups. */
-    static final List<String> HOSTS =
-            List.of("host", "endpoint", "role", "groups", "leaders", "leaderless", "quiet", "halted");
-
-    /** Columns of words; the others hold numbers, which end below each other. */
-    private static final List<String> TEXT_COLUMNS = List.of("endpoint", "role", "disk", "version", "state");
+    static final String HOSTS = ">host endpoint role >groups >leaders >leaderless >quiet >halted";
 
     private static final String NOTHING = "-";
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final double UNIT = 1024;
 
     private final ArrayNode members;
-    private final List<String> head;
+    private final String[] heads;
 
     /** @param members each as the command's JSON has it */
-    StatusTable(ArrayNode members, List<String> head) {
-        this.head = head;
+    StatusTable(ArrayNode members, String columns) {
+        // The last column has no head, and holds the errors.
+        heads = (columns + " ").split(" ", -1);
         this.members = members;
     }
 
@@ -87,36 +82,16 @@ final class StatusTable {
         return String.join(", ", parts);
     }
 
-    void print(PrintWriter out) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(head);
-        members.forEach(member ->
-                rows.add(head.stream().map(column -> cell(member, column)).toList()));
-        int[] widths = new int[head.size()];
-        for (List<String> row : rows) {
-            for (int column = 0; column < widths.length; column++) {
-                widths[column] = Math.max(widths[column], row.get(column).length());
-            }
-        }
-        TerminalEscaper shown = TerminalEscaper.onOutput();
-        for (int line = 0; line < rows.size(); line++) {
-            StringBuilder text = new StringBuilder();
-            for (int column = 0; column < widths.length; column++) {
-                String sign = TEXT_COLUMNS.contains(head.get(column)) ? "-" : "";
-                text.append(String.format(
-                        Locale.ROOT,
-                        "%" + sign + widths[column] + "s  ",
-                        rows.get(line).get(column)));
-            }
-            if (line > 0) {
-                text.append(errors(members.get(line - 1)));
-            }
-            out.println(shown.line(text.toString().stripTrailing()));
-        }
+    Stream<String> lines() {
+        Table table = new Table(heads);
+        members.forEach(member -> table.row(
+                Stream.of(heads).map(it -> cell(member, it.replace(">", ""))).toArray()));
+        return table.lines();
     }
 
     private static String cell(JsonNode member, String column) {
         return switch (column) {
+            case "" -> errors(member);
             case "member", "host" -> member.path("node").asText(NOTHING);
             case "role" -> isReachable(member) ? member.path("role").asText(NOTHING) : "unreachable";
             case "commit", "applied" -> member.path(column + "Index").asText(NOTHING);

@@ -45,7 +45,7 @@ class GroupOperatorTest {
             run("group move 7 --hosts 3").expect(0);
             cluster.awaitPlaced(7);
             assertEquals(
-                    "     group  state     hosts\n         7  placed    3\n",
+                    "group  state   hosts\n    7  placed  3\n",
                     run("group list").expect(0).out());
             assertEquals(
                     7,
@@ -114,7 +114,7 @@ class GroupOperatorTest {
         run("member add --group 7 --host 4").expect(0);
         cluster.awaitPlaced(7);
         assertEquals(
-                "  node role\n     1 voter\n     2 voter\n     4 voter\n",
+                "node  role\n   1  voter\n   2  voter\n   4  voter\n",
                 run("member list --group 7").expect(0).out());
         assertRefused("member remove 4 --group 0", "move their groups first");
 
@@ -143,7 +143,7 @@ class GroupOperatorTest {
     private void replicaOfARemovedHostIsReportedAsLost() throws InterruptedException {
         run("member remove 2 --group 0").expect(0);
         assertTrue(run("group list").expect(0).out().contains("7  degraded  1,2,3"));
-        assertTrue(run("member list --group 7").expect(0).out().contains("2 lost"));
+        assertTrue(run("member list --group 7").expect(0).out().contains("2  lost"));
         await(() -> run("status").out().contains("replicas were lost in 1 group"));
         await(() -> run("status")
                 .out()
