@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.torture;
+package dev.seaworthy.torture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,10 +14,6 @@ import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.torture.ConvergenceCheck;
-import dev.seaworthy.torture.Endpoints;
-import dev.seaworthy.torture.FailoverTimes;
-import dev.seaworthy.torture.KvTraffic;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;

@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.torture;
+package dev.seaworthy.torture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.torture.Fault;
-import dev.seaworthy.torture.FaultKind;
-import dev.seaworthy.torture.FaultSchedule;
-import dev.seaworthy.torture.FaultType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.example;
 
-import static dev.seaworthy.cli.typed.Wallets.Rules.BALANCES;
+import static dev.seaworthy.example.Wallets.Rules.BALANCES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,10 +1,9 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.node.NodeHalt;
-import dev.seaworthy.service.EmbeddedCluster;
 import dev.seaworthy.typed.Service;
 import dev.seaworthy.typed.ServiceClient;
 import java.lang.reflect.InvocationTargetException;

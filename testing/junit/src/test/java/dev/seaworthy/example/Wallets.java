@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.example;
 
 import dev.seaworthy.typed.GroupOutbox;
 import dev.seaworthy.typed.Key;

@@ -1,11 +1,10 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.typed.Service;
 import java.io.ByteArrayInputStream;

@@ -1,12 +1,9 @@
-package dev.seaworthy.cli.torture;
+package dev.seaworthy.torture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.torture.Fault;
-import dev.seaworthy.torture.FaultType;
-import dev.seaworthy.torture.ProxyNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,9 +1,7 @@
-package dev.seaworthy.cli.torture;
+package dev.seaworthy.torture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seaworthy.torture.FailoverTimes;
-import dev.seaworthy.torture.FaultKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

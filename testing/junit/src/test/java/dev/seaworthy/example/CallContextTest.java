@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

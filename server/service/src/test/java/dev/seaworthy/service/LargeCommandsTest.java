@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.typed;
+package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,11 +13,6 @@ import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.service.ApiOptions;
-import dev.seaworthy.service.EmbeddedCluster;
-import dev.seaworthy.service.EmbeddedGroupCluster;
-import dev.seaworthy.service.GroupServer;
-import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.typed.CallFailedException;
 import dev.seaworthy.typed.Query;
 import dev.seaworthy.typed.Service;

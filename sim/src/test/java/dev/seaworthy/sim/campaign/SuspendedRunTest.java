@@ -1,9 +1,8 @@
-package dev.seaworthy.cli.sim;
+package dev.seaworthy.sim.campaign;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seaworthy.sim.campaign.RunWatchdog;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
