@@ -33,6 +33,11 @@ public final class Shell {
 
     /** What a command left behind. */
     public record Outcome(int code, String out, String err) {
+        /** The output of a table without the padding of its columns, which depends on the other rows. */
+        public String cells() {
+            return out.replaceAll(" {3,}", "  ");
+        }
+
         /** Fails the test, with all that was printed, if the code is another one. */
         public Outcome expect(int expected) {
             assertEquals(expected, code, () -> "out: " + out + "\nerr: " + err);

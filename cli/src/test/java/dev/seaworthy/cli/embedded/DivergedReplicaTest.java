@@ -188,25 +188,25 @@ class DivergedReplicaTest {
             String fault = "host 3 has halted, because it differs from the majority";
             String remedy = "member replace 3 --with 3 --group 7";
             await(() -> cluster.run("status", home).out().contains(fault + ": run 'seaworthy " + remedy + "'"));
-            await(() -> cluster.run("group list", home).out().contains("7  impaired  1,2,3  " + fault));
+            await(() -> cluster.run("group list", home).cells().contains("7  impaired  1,2,3  " + fault));
 
             cluster.client.createGroup(9, List.of(1L, 2L)).join();
             faultyId = 0;
             cluster.run(remedy, home).expect(0);
             cluster.awaitPlaced(7);
             await(() -> cluster.run("status", home).code() == 0);
-            await(() -> cluster.run("group list", home).out().contains("7  placed    1,2,3"));
+            await(() -> cluster.run("group list", home).cells().contains("7  placed  1,2,3"));
 
             cluster.stop(2);
-            await(() -> cluster.run("group list", home).out().contains("7  impaired  1,2,3  host 2 does not answer"));
+            await(() -> cluster.run("group list", home).cells().contains("7  impaired  1,2,3  host 2 does not answer"));
 
             String replace = "member replace 1 --with 1 --group 9 --timeout 5s --endpoints " + cluster.endpoints();
             await(() -> Shell.run(replace.split(" ")).err().contains("run 'seaworthy member add --host 1 --group 9'"));
             cluster.restart(2);
             await(() ->
-                    !cluster.run("member list --group 9", home).expect(0).out().contains("1 leaving"));
+                    !cluster.run("member list --group 9", home).expect(0).out().contains("1  leaving"));
             cluster.run("member add --host 1 --group 9", home).expect(0);
-            await(() -> cluster.run("group list", home).out().contains("9  placed    1,2"));
+            await(() -> cluster.run("group list", home).cells().contains("9  placed  1,2"));
         }
     }
 

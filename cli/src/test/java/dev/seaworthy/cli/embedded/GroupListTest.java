@@ -35,7 +35,7 @@ class GroupListTest {
                 cluster.client.createGroup(group, placements.get(group - 1)).join();
             }
             await(() -> list(cluster, "--unhealthy --json").json().get("groups").isEmpty());
-            await(() -> list(cluster, "").out().contains("1  placed    1,2,3  the loss of zone east would stop it"));
+            await(() -> list(cluster, "").cells().contains("1  placed  1,2,3  the loss of zone east would stop it"));
             busiestAndLargestComeFirst(cluster);
 
             cluster.stop(3);

@@ -142,7 +142,7 @@ class GroupOperatorTest {
 
     private void replicaOfARemovedHostIsReportedAsLost() throws InterruptedException {
         run("member remove 2 --group 0").expect(0);
-        assertTrue(run("group list").expect(0).out().contains("7  degraded  1,2,3"));
+        assertTrue(run("group list").expect(0).cells().contains("7  degraded  1,2,3"));
         assertTrue(run("member list --group 7").expect(0).out().contains("2  lost"));
         await(() -> run("status").out().contains("replicas were lost in 1 group"));
         await(() -> run("status")
@@ -150,7 +150,7 @@ class GroupOperatorTest {
                 .contains("host 2 has lost its replica: run 'seaworthy member replace 2 --with HOST --group 7'"));
         run("member remove 2 --group 7").expect(0);
         cluster.awaitPlaced(7);
-        assertTrue(run("group list").expect(0).out().contains("7  placed    1,3"));
+        assertTrue(run("group list").expect(0).cells().contains("7  placed  1,3"));
     }
 
     /** Runs a command that cannot succeed, and returns its message. */

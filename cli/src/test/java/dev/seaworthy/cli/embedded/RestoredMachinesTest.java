@@ -173,9 +173,9 @@ class RestoredMachinesTest {
 
     private void awaitRecovering(GroupCluster cluster) throws InterruptedException {
         await(() -> {
-            String list = cluster.run("group list", home).out();
-            return list.contains("7  no_quorum 3  host 3 may have lost entries")
-                    && list.contains("8  no_quorum 3  host 3 may have lost entries")
+            String list = cluster.run("group list", home).cells();
+            return list.contains("7  no_quorum  3  host 3 may have lost entries")
+                    && list.contains("8  no_quorum  3  host 3 may have lost entries")
                     && list.contains("1  placed ");
         });
     }
