@@ -44,12 +44,12 @@ final class StatusTable {
     }
 
     private static RefusalCause causeOf(Status status) {
-        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+        String text = Objects.requireNonNullElse(status.getDescription(), "");
+        // Members and hosts say whether they are one. A server of another product does not.
+        if (status.getCode() == Status.Code.UNIMPLEMENTED && text.contains("GroupServer")) {
             return RefusalCause.OTHER_SERVER;
         }
-        return Objects.equals(LoginInterceptor.USER_EMPTY.getDescription(), status.getDescription())
-                ? RefusalCause.NO_USER
-                : RefusalCause.OTHER;
+        return text.equals(LoginInterceptor.USER_EMPTY.getDescription()) ? RefusalCause.NO_USER : RefusalCause.OTHER;
     }
 
     static FailureKind classify(Status status) {
