@@ -22,10 +22,14 @@ public interface InspectingWorkload extends Workload {
     record Sampled(ScratchMachine.Input input, Call call) {}
 
     /** What is known without a run. */
-    List<String> warningsBeforeSeeds();
+    default List<String> warningsBeforeSeeds() {
+        return List.of();
+    }
 
     /** What the runs have found. Called only if they are clean. */
-    List<String> warningsAfterSeeds();
+    default List<String> warningsAfterSeeds() {
+        return List.of();
+    }
 
     /**
      * Examines the sample of the checks on scratch instances.
@@ -33,11 +37,15 @@ public interface InspectingWorkload extends Workload {
      * @param origin the class and the argument of a {@code MachineSource} for the state machine; empty if there is none
      * @param progress must be called between steps
      */
-    List<String> warningsFrom(List<Sampled> sample, List<String> origin, Runnable progress) throws Exception;
+    default List<String> warningsFrom(List<Sampled> sample, List<String> origin, Runnable progress) throws Exception {
+        return List.of();
+    }
 
     /** Whether the runs have checked nothing, because the rules have rejected every command. */
     boolean lacksSuccess();
 
     /** Whether these warnings are thrown as an {@link AssertionError} instead. */
-    boolean isStrict();
+    default boolean isStrict() {
+        return false;
+    }
 }

@@ -53,7 +53,6 @@ public final class Trial {
 
         private final Map<Integer, List<String>> unreached = new TreeMap<>();
         private final Map<Integer, List<String>> withoutSuccess = new TreeMap<>();
-        private final Map<Integer, List<String>> shardsWithoutSuccess = new TreeMap<>();
 
         /** Every range of seeds finds the same mistakes in the code of a service. */
         private final Set<String> warnings = new TreeSet<>();
@@ -139,7 +138,6 @@ public final class Trial {
      */
     public void run(ShardedSimulation<?> simulation) {
         run(simulation.onHosts());
-        requireSuccess(sequence == null ? null : sequence.shardsWithoutSuccess, simulation.lacksSuccess());
         warnOfUntested(simulation.untestedMethods());
         List<String> unreached = inAllSeeds(sequence == null ? null : sequence.unreached, simulation.unreached());
         if (!unreached.isEmpty()) {
@@ -148,9 +146,9 @@ public final class Trial {
         }
     }
 
-    private void requireSuccess(Map<Integer, List<String>> earlier, boolean isLacking) {
+    private void requireSuccess(boolean isLacking) {
         List<String> lacking = isLacking ? List.of(InspectingWorkload.NO_SUCCESS) : List.of();
-        if (!inAllSeeds(earlier, lacking).isEmpty()) {
+        if (!inAllSeeds(sequence.withoutSuccess, lacking).isEmpty()) {
             throw new AssertionFailedError(InspectingWorkload.NO_SUCCESS);
         }
     }
@@ -191,7 +189,7 @@ public final class Trial {
                 sequence.callbacksNeverRun = new ArrayList<>(result.callbacksNeverRun());
             }
             sequence.callbacksNeverRun.retainAll(result.callbacksNeverRun());
-            requireSuccess(sequence.withoutSuccess, runner.lacksSuccess());
+            requireSuccess(runner.lacksSuccess());
             return;
         }
         sequence.failed = true;

@@ -122,20 +122,20 @@ class SimulationTestTest {
     /** Its rules reject every command, while its query succeeds. */
     static class Rejected {
         interface Closed {
-            default void enter() {
+            default void enter(String door) {
                 throw new RejectedException("closed");
             }
 
             @Query
-            default int guests() {
+            default int guests(String door) {
                 return 0;
             }
         }
 
         static ServiceSimulation<Closed> simulation() {
             return ServiceSimulation.of(Service.of(Closed.class, tx -> new Closed() {}))
-                    .calls((closed, turn) -> closed.enter())
-                    .calls((closed, turn) -> closed.guests());
+                    .calls((closed, turn) -> closed.enter("east"))
+                    .calls((closed, turn) -> closed.guests("east"));
         }
 
         @SimulationTest(seeds = 2, chunk = 1)
@@ -174,6 +174,13 @@ class SimulationTestTest {
                 it -> it.inOneGroup().seeds(1, 1).withoutScratchChecks().run();
         assertThrows(AssertionError.class, () -> run.apply(Rejected.simulation()));
         assertTrue(run.apply(Rejected.simulation().acceptingNoSuccess()).isClean());
+
+        Function<ServiceSimulation<Rejected.Closed>, SimulationResult> inShards =
+                it -> it.inShards(2).onHosts().seeds(1, 1).run();
+        assertTrue(inShards.apply(Rejected.simulation().acceptingNoSuccess()).isClean());
+        String failure = assertThrows(AssertionError.class, () -> inShards.apply(Rejected.simulation()))
+                .getMessage();
+        assertTrue(failure.startsWith("no command has succeeded"), failure);
     }
 
     @Test

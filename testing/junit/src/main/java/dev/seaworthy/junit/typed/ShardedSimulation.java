@@ -9,8 +9,8 @@ import dev.seaworthy.sim.shard.ShardedApplication.Condition;
 import dev.seaworthy.sim.shard.ShardedApplication.Kind;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.GroupSimulation;
+import dev.seaworthy.sim.testing.InspectingWorkload;
 import dev.seaworthy.sim.testing.Turn;
-import dev.seaworthy.sim.testing.Workload;
 import dev.seaworthy.typed.Outbox;
 import dev.seaworthy.typed.ServiceClient;
 import java.util.List;
@@ -63,7 +63,13 @@ public final class ShardedSimulation<S> {
         void deliver(ServiceClient<S> client, UUID id, M message) throws Exception;
     }
 
-    private record ShardWorkload(ShardedApplication<?> application) implements Workload, GroupWorkload.Source {
+    private record ShardWorkload(ShardedApplication<?> application, ServiceSimulation<?> base)
+            implements InspectingWorkload, GroupWorkload.Source {
+        @Override
+        public boolean lacksSuccess() {
+            return base.lacksSuccess();
+        }
+
         @Override
         public Call next(Turn turn) {
             throw new IllegalStateException("the clients of shards run their own code");
@@ -159,11 +165,6 @@ public final class ShardedSimulation<S> {
                 .toList();
     }
 
-    /** See {@link ServiceSimulation#lacksSuccess}. */
-    public boolean lacksSuccess() {
-        return base.lacksSuccess();
-    }
-
     /** See {@link ServiceSimulation#untestedMethods}. */
     public List<String> untestedMethods() {
         return base.untestedMethods();
@@ -186,7 +187,9 @@ public final class ShardedSimulation<S> {
                 handlers,
                 conditions.stream().map(this::recording).toList(),
                 /* mustRegroup= */ false);
-        return base.onHosts(new ShardWorkload(application)).groupsAtMost(groups).withoutScratchChecks();
+        return base.onHosts(new ShardWorkload(application, base))
+                .groupsAtMost(groups)
+                .withoutScratchChecks();
     }
 
     private Condition recording(Condition condition) {
