@@ -69,7 +69,8 @@ final class StateMachineLog implements StateMachineMonitor {
             warnings.say(
                     "slow call",
                     name + ": the state machine took " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms to " + what
-                            + ". Meanwhile the node handled no messages; a leader that is silent for so long is replaced");
+                            + ". Meanwhile the node handled no messages; a leader that is silent for so long is"
+                            + " replaced");
         }
     }
 
