@@ -49,7 +49,10 @@ record Migration(int steps, boolean viaCustomStore) implements Trial {
     @Override
     public void run(SimFileSystem files) {
         Path data = Layouts.dataOf(files);
-        LogMigration.upgradeFormat(data);
+        // A repetition may find the log in the custom store, which has no format to upgrade.
+        if (IdentityFile.customLogStoreOf(IdentityFile.read(data)).isEmpty()) {
+            LogMigration.upgradeFormat(data);
+        }
         if (viaCustomStore) {
             LogMigration.migrate(data, CUSTOM);
         } else {
