@@ -21,11 +21,15 @@ import java.util.stream.Stream;
 
 /**
  * Exchanges the digests of one replica, and halts it if it has diverged. The package description has the protocol.
- * Whatever may have been lost is repeated at doubling intervals, so an idle group falls silent even if its leader runs
- * a release that never answers. Not thread safe.
+ * Whatever may have been lost is repeated at doubling intervals, so an idle group falls silent even if its leader
+ * compares no digests. Not thread safe.
  */
 public final class DigestChecker implements PromotionCheck, ApplyListener {
     private static final int DOUBLINGS_MAX = 16;
+
+    /** A learner's promotion waits for its report, so that is repeated within {@link #PROMOTION_INTERVALS}. */
+    private static final int LEARNER_DOUBLINGS_MAX = 2;
+
     private static final int INITIAL_CHECK_INTERVALS = 5;
     private static final int PROMOTION_INTERVALS = 5;
     private static final String AFTER_HALT =
@@ -186,7 +190,9 @@ public final class DigestChecker implements PromotionCheck, ApplyListener {
         if (host.now() < nextDeadlineNanos()) {
             return;
         }
-        repetitions = hasNews() ? 0 : Math.min(repetitions + 1, DOUBLINGS_MAX);
+        boolean isLearner =
+                host.core().configuration().learners().contains(host.core().self());
+        repetitions = hasNews() ? 0 : Math.min(repetitions + 1, isLearner ? LEARNER_DOUBLINGS_MAX : DOUBLINGS_MAX);
         reportedIndex = host.replica().appliedIndex();
         reportedNanos = host.now();
         if (judge == null) {
