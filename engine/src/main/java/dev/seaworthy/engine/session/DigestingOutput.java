@@ -2,7 +2,6 @@ package dev.seaworthy.engine.session;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.host.StateMachine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -20,11 +19,6 @@ public final class DigestingOutput extends OutputStream {
     private final Digest digest;
     private final byte[] block = new byte[BLOCK_BYTES];
     private int used;
-
-    /** The state machine's own digest if it is {@link Digested}; otherwise that of a snapshot. */
-    public static StateDigest digestOf(StateMachine machine) {
-        return machine instanceof Digested own ? own.digest() : digestOf(machine.snapshot());
-    }
 
     /** The digest of what the view writes. */
     public static StateDigest digestOf(SnapshotView view) {
