@@ -157,7 +157,8 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
         try {
             return answer(inner.query(query), "query");
         } catch (Throwable e) {
-            report("during a query", e);
+            // A replica survives every other error of a query, so no crash would show it.
+            report("during a query", e, !(e instanceof OutOfMemoryError));
             throw e;
         }
     }
@@ -267,13 +268,17 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
 
     /** Reports that the state machine has thrown. What an error leads to is reported instead, with it as the cause. */
     public void report(String when, Throwable failure) {
+        report(when, failure, failure instanceof Exception || failure instanceof StackOverflowError);
+    }
+
+    private void report(String when, Throwable failure, boolean isCaught) {
         if (failure instanceof ViolationException found) {
             Optional.ofNullable(found.getCause()).ifPresent(sink::onThrown);
             sink.report(found.property, found.code, found.getMessage());
             return;
         }
         sink.onThrown(failure);
-        if (failure instanceof Exception || failure instanceof StackOverflowError) {
+        if (isCaught) {
             sink.report(
                     ANSWERS,
                     "THREW",

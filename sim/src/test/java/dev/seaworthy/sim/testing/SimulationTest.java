@@ -314,7 +314,8 @@ class SimulationTest {
                 throw new AssertionError("never asked");
             }
         }));
-        assertEquals("Crash", error.property());
+        assertEquals("StateMachineAnswers", error.property());
+        assertTrue(error.toString().contains("never asked"), error::toString);
         assertTrue(error.history().size() > 0, error::toString);
     }
 
