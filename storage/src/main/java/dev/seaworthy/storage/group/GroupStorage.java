@@ -203,20 +203,26 @@ public final class GroupStorage implements HostStorage {
         Configuration alone = Configuration.ofVoters(List.of(id.member()));
         SnapshotMeta snapshot = new SnapshotArchive(own)
                 .save(image.last(), image.timeNanos(), image.last().index(), alone, image.state());
-        new SnapshotReader(own, snapshot).verify();
+        try {
+            new SnapshotReader(own, snapshot).verify();
+        } catch (StoreException unreadable) {
+            deleteImage(id, snapshot);
+            throw unreadable;
+        }
         return snapshot;
     }
 
     @Override
     public void discardImage(ReplicaId id, SnapshotMeta snapshot) {
-        Runnable work = () -> {
-            try {
-                new PrefixedBlobs(blobs, id).delete(SnapshotArchive.nameOf(snapshot));
-            } catch (StoreException leftForTheNextStart) {
-                // No replica depends on it.
-            }
-        };
-        shared.workers().submit(StorageWorkers.Lane.SAVE, work, () -> {});
+        shared.workers().submit(StorageWorkers.Lane.SAVE, () -> deleteImage(id, snapshot), () -> {});
+    }
+
+    private void deleteImage(ReplicaId id, SnapshotMeta snapshot) {
+        try {
+            new PrefixedBlobs(blobs, id).delete(SnapshotArchive.nameOf(snapshot));
+        } catch (StoreException leftForTheNextStart) {
+            // No replica depends on it.
+        }
     }
 
     @Override
