@@ -46,7 +46,7 @@ class DependencyRulesTest {
             entry("sweep", Set.of("engine", "storage", "kv", "server", "sim", "node", "service", "typed")),
             entry("zoo", Set.of("engine", "storage", "sim", "sweep")),
             entry("campaign", Set.of("engine", "storage", "kv", "checker", "sim", "sweep", "zoo")),
-            entry("torture", Set.of("kv", "checker", "node", "etcd", "client", "service")),
+            entry("torture", Set.of("kv", "checker", "server", "node", "etcd", "client", "service")),
             entry(
                     "cli",
                     Set.of(
