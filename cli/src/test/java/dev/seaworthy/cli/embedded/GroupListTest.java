@@ -43,10 +43,10 @@ class GroupListTest {
             cluster.client.moveGroup(2, List.of(1L, 2L)).join();
             await(() -> Stream.of(
                             "1  impaired  1,2,3  host 3 does not answer",
-                            "2  no_quorum 1,2  host 3 does not answer;  it is still moving",
-                            "3  stuck     1,2,3  host 3 does not answer;  it is still moving",
-                            "5  no_quorum 3  host 3 does not answer")
-                    .allMatch(list(cluster, "").out()::contains));
+                            "2  no_quorum  1,2  host 3 does not answer;  it is still moving",
+                            "3  stuck  1,2,3  host 3 does not answer;  it is still moving",
+                            "5  no_quorum  3  host 3 does not answer")
+                    .allMatch(list(cluster, "").cells()::contains));
             JsonNode unhealthy = list(cluster, "--unhealthy --load --json").json();
             assertEquals(List.of("1", "2", "3", "5"), unhealthy.findValuesAsText("group"));
             assertEquals("west", unhealthy.at("/groups/3/criticalZone").asText());

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,11 @@ class FirstStartTest {
         String refusal = awaitLine(wiped, "already runs in cluster " + cluster);
         assertTrue(refusal.contains("seaworthy member add --peer " + ports.get(2)), refusal);
         assertEquals(2, wiped.waitFor());
-        assertTrue(Directories.isEmpty(data(3)));
+        // It records its refusal if a member calls it before one answers it.
+        try (Stream<Path> files = Files.walk(data(3))) {
+            Path recorded = data(3).resolve("formation/refusal");
+            assertEquals(List.of(), files.filter(it -> !recorded.startsWith(it)).toList());
+        }
 
         member("remove 3");
         awaitLine(start(3, EXISTING), "The cluster has no member at " + ports.get(2));
