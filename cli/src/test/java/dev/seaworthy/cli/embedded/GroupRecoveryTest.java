@@ -13,7 +13,10 @@ import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.service.repair.GroupBackups;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.directory.LogFolder;
 import dev.seaworthy.storage.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -61,10 +64,8 @@ class GroupRecoveryTest {
     private void startWithSingleDatabase(boolean durable) throws Exception {
         start("own", 1, durable);
         cluster.stop(1);
-        for (String store : List.of("segments", "leveldb")) {
-            Shell.run("storage", "migrate", cluster.directory(1).toString(), "--to", store)
-                    .expect(0);
-        }
+        LogMigration.migrate(cluster.directory(1), LogStoreKind.SEGMENTS);
+        LogMigration.migrate(new LogFolder(cluster.directory(1), LogStoreKind.LEVELDB).withFormat(4));
         cluster.restart(1);
     }
 
@@ -526,7 +527,7 @@ class GroupRecoveryTest {
         String data = cluster.directory(1).toString();
         cluster.stop(1);
 
-        assertTrue(Shell.run("storage", "upgrade", data).expect(0).out().contains("0.5.0 and earlier releases refuse"));
+        assertTrue(Shell.run("storage", "upgrade", data).expect(0).out().contains("now has the faster format"));
         cluster.restart(1);
         assertEquals(2, cluster.execute(7, "add"));
         cluster.stop(1);
